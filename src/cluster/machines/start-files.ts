@@ -2,7 +2,7 @@
  * Gives a resumed component the configuration and certificates that it read before the cluster was saved. A component reads them only at
  * startup, but resuming starts it again, so it would otherwise see an edit that should take effect only after a restart.
  */
-import type { Files, Process, Program } from '#host';
+import { withFileMethods, type Files, type Process, type Program } from '#host';
 import { textAt } from '#systemd';
 
 const START_MS = 1_000;
@@ -19,8 +19,7 @@ function startFiles({ files, checkpoint, argv }: Process, isStarting: () => bool
   const old = checkpoint.keepEach('start-files', changed);
   for (const [path, text] of old) read.set(path, text);
   const oldText = (path: string): string | undefined => (isStarting() ? old.get(path) : undefined);
-  return {
-    ...files,
+  return withFileMethods(files, {
     stat(path, options) {
       const [stat, text] = [files.stat(path, options), oldText(path)];
       if (stat || text === undefined) return stat;
@@ -31,7 +30,7 @@ function startFiles({ files, checkpoint, argv }: Process, isStarting: () => bool
       if (read.has(path) || (isStarting() && isKept(path))) read.set(path, text);
       return text;
     },
-  };
+  });
 }
 
 /** Wraps a program so that the files it reads at startup are saved for a resume. */

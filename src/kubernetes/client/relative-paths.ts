@@ -1,5 +1,5 @@
 /** A component that runs outside a pod may be given paths that start in its working directory, as in `--kubeconfig=admin.conf`. */
-import type { Process } from '#host';
+import { withFileMethods, type Process } from '#host';
 
 /** Returns a copy of the process whose file system accepts relative paths. */
 export function withRelativePaths(process: Process): Process {
@@ -8,8 +8,7 @@ export function withRelativePaths(process: Process): Process {
   const absolute = (path: string): string => (path === '' || path.startsWith('/') ? path : `${cwd}/${path}`);
   return {
     ...process,
-    files: {
-      ...files,
+    files: withFileMethods(files, {
       stat: (path, options) => files.stat(absolute(path), options),
       readText: (path) => files.readText(absolute(path)),
       readBytes: (path) => files.readBytes(absolute(path)),
@@ -20,6 +19,6 @@ export function withRelativePaths(process: Process): Process {
       remove: (path, options) => files.remove(absolute(path), options),
       rename: (from, to) => files.rename(absolute(from), absolute(to)),
       watch: (path, listener) => files.watch(absolute(path), listener),
-    },
+    }),
   };
 }

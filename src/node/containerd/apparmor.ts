@@ -1,5 +1,5 @@
 /** Enforces the rules of an AppArmor profile for reading and writing a container's files. */
-import { cleanPath, FileError, type AppArmorProfile, type Files } from '#host';
+import { cleanPath, FileError, withFileMethods, type AppArmorProfile, type Files } from '#host';
 import { canonicalPath } from '#shell';
 import { compileGlob } from '#stdlib';
 
@@ -64,8 +64,7 @@ export function confinedFiles(files: Files, uid: number, currentProfile: () => A
     if (kind) entry(path);
     if (kind === 'directory') for (const name of files.list(path)) checkRemoval(`${path}/${name}`);
   }
-  return {
-    ...files,
+  return withFileMethods(files, {
     readText: (path) => files.readText(checked(path, 'read')),
     readBytes: (path) => files.readBytes(checked(path, 'read')),
     list: (path) => files.list(checked(path, 'read')),
@@ -81,5 +80,5 @@ export function confinedFiles(files: Files, uid: number, currentProfile: () => A
     changeMode: (path, mode) => files.changeMode(checked(path, 'write'), mode),
     changeOwner: (path, owner, options) => files.changeOwner(checked(path, 'write', options), owner, options),
     changeTime: (path, modifiedMs) => files.changeTime(checked(path, 'write'), modifiedMs),
-  };
+  });
 }

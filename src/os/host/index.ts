@@ -15,6 +15,7 @@ export { batchText, parseStore, storeText, type StoreContents } from './storage/
 export * from './network/dns.ts';
 export { resolvingNetwork } from './network/host-names.ts';
 export * from './storage/files.ts';
+export { withFileMethods } from './storage/files-view.ts';
 export { demandOrFillSpace, demandSpace, FILE_SPACE_BYTES, PATH_LENGTH_MAX, withSpaceLimit } from './storage/file-space.ts';
 export { ALL_CAPABILITIES } from './machine/capabilities.ts';
 export { descriptorOfPath, USER_NAMESPACE_IDS } from './machine/process-files.ts';

@@ -1,5 +1,5 @@
 /** Lets a program read /dev/stdin like any other file. File reads are synchronous, so standard input has to be buffered beforehand. */
-import { descriptorOfPath, type Files, type Process, type Program } from '#host';
+import { descriptorOfPath, withFileMethods, type Process, type Program } from '#host';
 import { readBytes } from './input.ts';
 
 /** Matches `/dev/stdin` and its other names, also in `-f/dev/stdin` and `--from-file=key=/dev/stdin`. */
@@ -12,13 +12,12 @@ export async function bufferStdin<P extends Process>(process: P, words: readonly
   const outer = process.files;
   const isStdin = (path: string): boolean => descriptorOfPath(path) === 0;
   const stat = { kind: 'file', sizeBytes: bytes.length, mode: 0o600, modifiedMs: process.clock.wallMs(), ...process.credentials } as const;
-  const files: Files = {
-    ...outer,
+  const files = withFileMethods(outer, {
     streamAt: (path) => (isStdin(path) ? undefined : outer.streamAt?.(path)),
     stat: (path, options) => (isStdin(path) ? stat : outer.stat(path, options)),
     readBytes: (path) => (isStdin(path) ? bytes : outer.readBytes(path)),
     readText: (path) => (isStdin(path) ? new TextDecoder().decode(bytes) : outer.readText(path)),
-  };
+  });
   return { ...process, files };
 }
 

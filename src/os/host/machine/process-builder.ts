@@ -13,7 +13,7 @@ import type { Capacity } from '../capacity/capacity.ts';
 import type { ProcessAccount } from '../capacity/process-account.ts';
 import type { MachineFacts } from './kernel.ts';
 import { type ProcessScope } from './process-scope.ts';
-import { withProcessFiles, type Viewer } from './process-files.ts';
+import { ProcessFiles, type Viewer } from './process-files.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
 import type { MachinePlatform } from './machine-platform.ts';
 import type { Crypto } from '../crypto/crypto.ts';
@@ -27,11 +27,11 @@ import { filesOf, ROOT_CREDENTIALS, type Credentials } from '../storage/user-fil
 import { discardWriter, emptyReader } from './streams.ts';
 import { createTelemetry } from './process-telemetry.ts';
 import type { Autosave } from '../snapshot/autosave.ts';
-import { savingWrites } from '../snapshot/saved-writes.ts';
+import { SavingFiles } from '../snapshot/saved-writes.ts';
 import { NO_CHECKPOINT } from '../snapshot/checkpoint.ts';
 import { ProcessCheckpoint, type CheckpointGroup } from '../snapshot/checkpoints.ts';
 import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/user-changes.ts';
-import { guardReader, guardWriter, guardFiles, guardUplink, guardKernel, guardChild } from './process-guards.ts';
+import { guardReader, guardWriter, GuardedFiles, guardUplink, guardKernel, guardChild } from './process-guards.ts';
 import { DEFAULT_UMASK, withUmask } from '../storage/umask.ts';
 
 /** The parts of a machine that all its processes share. */
@@ -86,19 +86,12 @@ function filesFor({ machine, spawnOptions, isSystem }: ProcessParts, credentials
   const { autosave, durable, kernel, space, pidNamespaces, distribution } = machine;
   const { scope, localPid: pid, exit } = control;
   const given = spawnOptions.files ?? kernel.root;
-  const viewer: Viewer = {
-    pid,
-    options: spawnOptions,
-    pidNamespaces,
-    kernel,
-    guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
-    deliver: (callback) => scope.deliver(callback),
-  };
-  const writer = { isUser: spawnOptions.isUser === true, exit, changeCount: () => durable.changeCount };
+  const viewer: Viewer = { pid, options: spawnOptions, pidNamespaces, kernel, scope };
+  const writer = { isUser: spawnOptions.isUser === true, exit, durable };
   const tree = isSystem
     ? given
-    : withProcessFiles(
-        withSpaceLimit(autosave ? savingWrites(given, autosave, writer, distribution.caches) : given, space.measure),
+    : new ProcessFiles(
+        withSpaceLimit(autosave ? new SavingFiles(given, autosave, writer, distribution.caches) : given, space.measure),
         viewer,
       );
   // Root passes every permission check and owns what it creates, so it uses the tree directly.
@@ -176,7 +169,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     terminal: options.terminal?.forProcess(scope),
     credentials,
     umask: options.umask ?? DEFAULT_UMASK,
-    files: guardFiles(scope, filesFor(parts, credentials, control), control.writes),
+    files: new GuardedFiles(scope, filesFor(parts, credentials, control), control.writes),
     fileSpace: machine.space.measure,
     disk: guardDisk(scope, machine.disk, machine.stores, control.writes),
     diskDevice: control.writes,

@@ -1,11 +1,23 @@
 /** The files that depend on which process looks at them: /proc/PID, /proc/self, and the names of standard streams, such as /dev/stdout. */
 import { USAGE_FILES } from '../capacity/usage-files.ts';
 import { createFileTree } from '../storage/file-tree.ts';
-import { FileError, type Files, type FileStat, type StreamFile } from '../storage/files.ts';
+import {
+  FileError,
+  type AppendOptions,
+  type DirectoryOptions,
+  type WriteOptions,
+  type FileOwner,
+  type Files,
+  type FileStat,
+  type StreamFile,
+} from '../storage/files.ts';
+import { FilesView } from '../storage/files-view.ts';
 import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
 import { ALL_CAPABILITIES, capabilityMask } from './capabilities.ts';
 import type { ProcessInfo } from './kernel.ts';
 import { MACHINE_PROCESSES, type PidNamespaces } from './pid-namespaces.ts';
+import { guardReader, guardWriter } from './process-guards.ts';
+import type { ProcessScope } from './process-scope.ts';
 import type { Kernel, SpawnOptions } from './process.ts';
 import { BrokenPipeError, discardWriter, emptyReader, type ByteWriter } from './streams.ts';
 
@@ -16,11 +28,13 @@ export interface Viewer {
   readonly options: SpawnOptions;
   readonly pidNamespaces: PidNamespaces;
   readonly kernel: Kernel;
-  /** Ties a stream to the process's scope. */
-  guard(stream: StreamFile): StreamFile;
-  /** Runs a callback as part of the process, which ends if the callback throws. */
-  deliver(callback: () => void): void;
+  readonly scope: ProcessScope;
 }
+
+const guarded = ({ scope }: Viewer, { reader, writer }: StreamFile): StreamFile => ({
+  reader: reader && guardReader(scope, reader),
+  writer: writer && guardWriter(scope, writer),
+});
 
 const namespaceOf = ({ options }: Viewer): string => options.pidNamespace ?? MACHINE_PROCESSES;
 const processesOf = (viewer: Viewer): readonly ProcessInfo[] => viewer.pidNamespaces.view(namespaceOf(viewer)).processes();
@@ -130,13 +144,13 @@ function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
   if (path === '/dev/null') return { reader: emptyReader, writer: discardWriter };
   if (path === '/dev/full') return { writer: fullWriter };
   const { terminal } = viewer.options;
-  if (path === '/dev/tty' && terminal) return viewer.guard({ reader: terminal.input, writer: terminal.output });
+  if (path === '/dev/tty' && terminal) return guarded(viewer, { reader: terminal.input, writer: terminal.output });
   const [, pid = viewer.pid, fd = descriptorOfPath(path)] = /^\/proc\/(\d+)\/fd\/([12])$/.exec(path) ?? [];
   const options = Number(fd) <= 2 ? optionsOf(viewer, Number(pid)) : undefined;
   if (!options) return undefined;
   demandAccess(viewer, options, path);
   const { stdin = emptyReader, stdout = discardWriter, stderr = discardWriter } = options;
-  return viewer.guard(Number(fd) === 0 ? { reader: stdin } : { writer: Number(fd) === 1 ? stdout : stderr });
+  return guarded(viewer, Number(fd) === 0 ? { reader: stdin } : { writer: Number(fd) === 1 ? stdout : stderr });
 }
 
 /**
@@ -145,68 +159,105 @@ function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
  */
 function failLater(viewer: Viewer, error: unknown): void {
   if (error instanceof BrokenPipeError) return;
-  viewer.deliver(() => {
+  viewer.scope.deliver(() => {
     throw error;
   });
 }
 
-/** Returns `files` as one process sees them. */
-export function withProcessFiles(files: Files, viewer: Viewer): Files {
+/** A file tree as one process sees it. */
+export class ProcessFiles extends FilesView {
+  constructor(
+    files: Files,
+    private readonly viewer: Viewer,
+  ) {
+    super(files);
+  }
+
   /** Calls `read` with the tree that holds a path, and with the path in that tree. */
-  function at<T>(path: string, read: (tree: Files, path: string) => T, follow = true): T {
+  #at<T>(path: string, read: (tree: Files, path: string) => T, follow = true): T {
+    const { viewer } = this;
     const match = PROCESS_PATH.exec(path);
-    if (!match) return read(usageFileAt(path, viewer) ?? files, path);
+    if (!match) return read(usageFileAt(path, viewer) ?? this.inner, path);
     const [, name, rest = '/'] = match;
     const pid = name === 'self' ? viewer.pid : Number(name);
     const [info, options] = [processesOf(viewer).find((one) => one.pid === pid), optionsOf(viewer, pid)];
-    if (!info || !options) return read(files, path);
+    if (!info || !options) return read(this.inner, path);
     const root = options.files ?? viewer.kernel.root;
     if (!rest.startsWith('/root/') && !(rest === '/root' && follow))
       return read(directoryOf(info, options, root, pid === viewer.pid), rest);
     demandAccess(viewer, options, path);
     return read(root, rest.slice('/root'.length) || '/');
   }
+
   /**
    * Returns true for an empty stream and false for a regular path. Any other stream throws EINVAL, because it can't be read synchronously.
    * Programs avoid that with `bufferStdin`.
    */
-  function isEmptyStream(path: string): boolean {
-    const stream = streamAt(path, viewer);
+  #isEmptyStream(path: string): boolean {
+    const stream = this.streamAt(path);
     if (stream && stream.reader !== emptyReader) throw new FileError('EINVAL', path);
     return stream !== undefined;
   }
-  const writing =
-    (method: 'write' | 'append'): Files['write'] =>
-    (path, content, options) => {
-      const stream = streamAt(path, viewer);
-      if (stream?.writer === fullWriter) throw new FileError('ENOSPC', path);
-      if (stream?.writer) stream.writer.write(content).catch((error: unknown) => failLater(viewer, error));
-      else if (stream || PROCESS_PATH.test(path)) throw new FileError('EACCES', path);
-      else files[method](path, content, options);
-    };
-  return {
-    ...files,
-    streamAt: (path) => streamAt(path, viewer),
-    stat: (path, options) => (streamAt(path, viewer) ? STREAM_STAT : at(path, (tree, inner) => tree.stat(inner, options), options?.follow)),
-    readText: (path) => (isEmptyStream(path) ? '' : at(path, (tree, inner) => tree.readText(inner))),
-    readBytes: (path) => (isEmptyStream(path) ? new Uint8Array() : at(path, (tree, inner) => tree.readBytes(inner))),
-    readLink: (path) => at(path, (tree, inner) => tree.readLink(inner), false),
-    list(path) {
-      const names = at(path, (tree, inner) => tree.list(inner));
-      return path === '/proc'
-        ? [...new Set([...names, ...USAGE_FILES.keys()]), 'self', ...processesOf(viewer).map(({ pid }) => String(pid))].sort()
-        : names;
-    },
-    makeDirectory(path, options) {
-      if (streamAt(path, viewer)) throw new FileError('EEXIST', path);
-      if (PROCESS_PATH.test(path)) throw new FileError('ENOENT', path);
-      files.makeDirectory(path, options);
-    },
-    // Ignore attribute changes on streams instead of failing, so that `touch "$LOG"` also works for /dev/null.
-    changeMode: (path, mode) => void (streamAt(path, viewer) ?? files.changeMode(path, mode)),
-    changeOwner: (path, owner, options) => void (streamAt(path, viewer) ?? files.changeOwner(path, owner, options)),
-    changeTime: (path, modifiedMs) => void (streamAt(path, viewer) ?? files.changeTime(path, modifiedMs)),
-    write: writing('write'),
-    append: writing('append'),
-  };
+
+  #write(method: 'write' | 'append', path: string, content: string | Uint8Array, options: WriteOptions | undefined): void {
+    const stream = this.streamAt(path);
+    if (stream?.writer === fullWriter) throw new FileError('ENOSPC', path);
+    if (stream?.writer) stream.writer.write(content).catch((error: unknown) => failLater(this.viewer, error));
+    else if (stream || PROCESS_PATH.test(path)) throw new FileError('EACCES', path);
+    else this.inner[method](path, content, options);
+  }
+
+  override streamAt(path: string): StreamFile | undefined {
+    return streamAt(path, this.viewer);
+  }
+
+  override stat(path: string, options?: { follow?: boolean }): FileStat | undefined {
+    return streamAt(path, this.viewer) ? STREAM_STAT : this.#at(path, (tree, inner) => tree.stat(inner, options), options?.follow);
+  }
+
+  override readText(path: string): string {
+    return this.#isEmptyStream(path) ? '' : this.#at(path, (tree, inner) => tree.readText(inner));
+  }
+
+  override readBytes(path: string): Uint8Array {
+    return this.#isEmptyStream(path) ? new Uint8Array() : this.#at(path, (tree, inner) => tree.readBytes(inner));
+  }
+
+  override readLink(path: string): string {
+    return this.#at(path, (tree, inner) => tree.readLink(inner), false);
+  }
+
+  override list(path: string): string[] {
+    const names = this.#at(path, (tree, inner) => tree.list(inner));
+    return path === '/proc'
+      ? [...new Set([...names, ...USAGE_FILES.keys()]), 'self', ...processesOf(this.viewer).map(({ pid }) => String(pid))].sort()
+      : names;
+  }
+
+  override makeDirectory(path: string, options?: DirectoryOptions): void {
+    if (streamAt(path, this.viewer)) throw new FileError('EEXIST', path);
+    if (PROCESS_PATH.test(path)) throw new FileError('ENOENT', path);
+    this.inner.makeDirectory(path, options);
+  }
+
+  // Ignore attribute changes on streams instead of failing, so that `touch "$LOG"` also works for /dev/null.
+  override changeMode(path: string, mode: number): void {
+    if (!this.streamAt(path)) this.inner.changeMode(path, mode);
+  }
+
+  override changeOwner(path: string, owner: FileOwner, options?: { follow?: boolean }): void {
+    if (!this.streamAt(path)) this.inner.changeOwner(path, owner, options);
+  }
+
+  override changeTime(path: string, modifiedMs: number): void {
+    if (!this.streamAt(path)) this.inner.changeTime(path, modifiedMs);
+  }
+
+  override write(path: string, content: string | Uint8Array, options?: WriteOptions): void {
+    this.#write('write', path, content, options);
+  }
+
+  override append(path: string, content: string | Uint8Array, options?: AppendOptions): void {
+    this.#write('append', path, content, options);
+  }
 }

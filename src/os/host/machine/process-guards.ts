@@ -1,5 +1,7 @@
 /** These wrappers tie resources to a process's scope, so their results wait while it's stopped and never arrive once it has ended. */
-import type { Files } from '../storage/files.ts';
+import type { AppendOptions, FileListener, Files, WriteOptions } from '../storage/files.ts';
+import { FilesView } from '../storage/files-view.ts';
+import type { Stop } from './clock.ts';
 import type { Kernel, Child, Process, Signal } from './process.ts';
 import { type ProcessScope } from './process-scope.ts';
 import type { ProcessWrites } from './process-writes.ts';
@@ -19,27 +21,37 @@ export const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter
     path: writer.path,
   };
 
-export function guardFiles(scope: ProcessScope, files: Files, writes: ProcessWrites): Files {
-  return {
-    ...files,
-    write(path, content, options) {
-      files.write(path, content, options);
-      writes.noteFileWrite(path, content.length);
-    },
-    append(path, content, options) {
-      files.append(path, content, options);
-      writes.noteFileWrite(path, content.length);
-    },
-    watch(path, listener) {
-      const stop = files.watch(path, (changed) => scope.deliver(() => listener(changed)));
-      const unregister = scope.hold('file-watch', stop);
-      return () => {
-        unregister();
-        stop();
-      };
-    },
-    sync: () => scope.guard(writes.sync(() => files.sync())),
-  };
+export class GuardedFiles extends FilesView {
+  constructor(
+    private readonly scope: ProcessScope,
+    files: Files,
+    private readonly writes: ProcessWrites,
+  ) {
+    super(files);
+  }
+
+  override write(path: string, content: string | Uint8Array, options?: WriteOptions): void {
+    this.inner.write(path, content, options);
+    this.writes.noteFileWrite(path, content.length);
+  }
+
+  override append(path: string, content: string | Uint8Array, options?: AppendOptions): void {
+    this.inner.append(path, content, options);
+    this.writes.noteFileWrite(path, content.length);
+  }
+
+  override watch(path: string, listener: FileListener): Stop {
+    const stop = this.inner.watch(path, (changed) => this.scope.deliver(() => listener(changed)));
+    const unregister = this.scope.hold('file-watch', stop);
+    return () => {
+      unregister();
+      stop();
+    };
+  }
+
+  override sync(): Promise<void> {
+    return this.scope.guard(this.writes.sync(() => this.inner.sync()));
+  }
 }
 
 export function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNullable<Process['uplink']>): typeof uplink {
@@ -69,14 +81,13 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
     },
     overlay(base, mounts, options) {
       const overlay = kernel.overlay(base, mounts, options);
-      const unregister = scope.hold('mount', overlay.discard);
-      return {
-        ...overlay,
-        discard() {
-          unregister();
-          overlay.discard();
-        },
+      const { discard } = overlay;
+      const unregister = scope.hold('mount', discard);
+      overlay.discard = () => {
+        unregister();
+        discard();
       };
+      return overlay;
     },
     spawnDetached(program, options) {
       const child = kernel.spawnDetached(program, options);

@@ -280,7 +280,7 @@ export interface SavedLayer {
 /** The root file system of a container. */
 export interface Overlay extends Files {
   /** Frees the disk space of the writable layer. This also happens when the process that created the overlay ends. */
-  discard(): void;
+  discard: () => void;
   /** Empties the writable layer, so that the files are the image's again. */
   clear(): void;
   /** Returns the writable layer for a checkpoint. It's the same object until the layer changes. */

@@ -1,8 +1,9 @@
 /** Decides which file writes must be saved before the machine sends its next packet. */
 import type { Disk } from '../storage/disk.ts';
-import type { Files } from '../storage/files.ts';
+import type { AppendOptions, DirectoryOptions, FileOwner, Files, WriteOptions } from '../storage/files.ts';
+import { FilesView } from '../storage/files-view.ts';
 import type { Autosave } from './autosave.ts';
-import { FILE_CHANGES, isIncidental } from './user-changes.ts';
+import { isIncidental } from './user-changes.ts';
 
 /**
  * After an append to a file larger than this, the save is forced only when the process exits. A binary file is rewritten whole on each
@@ -14,30 +15,73 @@ interface Writer {
   readonly isUser: boolean;
   readonly exit: Promise<unknown>;
   /** Counts the changes to the machine's own tree, which includes all volumes. */
-  changeCount(): number;
+  readonly durable: { readonly changeCount: number };
 }
 
 /**
- * Wraps `files` so that writes are saved before the machine sends anything more. The exception is a non-user process writing to its
+ * Wraps a file tree so that writes are saved before the machine sends anything more. The exception is a non-user process writing to its
  * container's own layer, which is saved a moment later, because nearly every image does that at startup.
  */
-export function savingWrites(files: Files, autosave: Autosave, { isUser, exit, changeCount }: Writer, caches: RegExp | undefined): Files {
-  let countsAtExit = false;
-  const wrap =
-    (name: (typeof FILE_CHANGES)[number]) =>
-    (path: string, ...rest: unknown[]): void => {
-      const before = changeCount();
-      (files[name] as (...args: unknown[]) => void)(path, ...rest);
-      if (isIncidental(path, caches)) return;
-      autosave.noteChange();
-      if (!isUser && changeCount() === before) return;
-      if (name !== 'append' || (files.stat(path)?.sizeBytes ?? 0) <= APPENDED_BYTES_MAX) return autosave.noteWrite();
-      if (!countsAtExit) void exit.then(autosave.noteWrite);
-      countsAtExit = true;
-    };
-  const saving = { ...files };
-  for (const name of FILE_CHANGES) saving[name] = wrap(name);
-  return saving;
+export class SavingFiles extends FilesView {
+  #countsAtExit = false;
+
+  constructor(
+    files: Files,
+    private readonly autosave: Autosave,
+    private readonly writer: Writer,
+    private readonly caches: RegExp | undefined,
+  ) {
+    super(files);
+  }
+
+  #change(path: string, change: () => void, isAppended = false): void {
+    const { autosave } = this;
+    const { isUser, exit, durable } = this.writer;
+    const before = durable.changeCount;
+    change();
+    if (isIncidental(path, this.caches)) return;
+    autosave.noteChange();
+    if (!isUser && durable.changeCount === before) return;
+    if (!isAppended || (this.inner.stat(path)?.sizeBytes ?? 0) <= APPENDED_BYTES_MAX) return autosave.noteWrite();
+    if (!this.#countsAtExit) void exit.then(autosave.noteWrite);
+    this.#countsAtExit = true;
+  }
+
+  override write(path: string, content: string | Uint8Array, options?: WriteOptions): void {
+    this.#change(path, () => this.inner.write(path, content, options));
+  }
+
+  override append(path: string, content: string | Uint8Array, options?: AppendOptions): void {
+    this.#change(path, () => this.inner.append(path, content, options), true);
+  }
+
+  override makeDirectory(path: string, options?: DirectoryOptions): void {
+    this.#change(path, () => this.inner.makeDirectory(path, options));
+  }
+
+  override remove(path: string, options?: { recursive?: boolean }): void {
+    this.#change(path, () => this.inner.remove(path, options));
+  }
+
+  override rename(from: string, to: string): void {
+    this.#change(from, () => this.inner.rename(from, to));
+  }
+
+  override symlink(target: string, path: string, options?: { owner?: FileOwner }): void {
+    this.#change(path, () => this.inner.symlink(target, path, options));
+  }
+
+  override changeMode(path: string, mode: number): void {
+    this.#change(path, () => this.inner.changeMode(path, mode));
+  }
+
+  override changeOwner(path: string, owner: FileOwner, options?: { follow?: boolean }): void {
+    this.#change(path, () => this.inner.changeOwner(path, owner, options));
+  }
+
+  override changeTime(path: string, modifiedMs: number): void {
+    this.#change(path, () => this.inner.changeTime(path, modifiedMs));
+  }
 }
 
 /**

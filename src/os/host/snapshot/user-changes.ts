@@ -4,6 +4,7 @@
  */
 import type { Kernel, ProcessView } from '../machine/process.ts';
 import type { Files } from '../storage/files.ts';
+import { withFileMethods } from '../storage/files-view.ts';
 
 /**
  * Whether a write to the path doesn't count as a change, because even read-only commands write there: devices, process substitutions, the
@@ -12,7 +13,7 @@ import type { Files } from '../storage/files.ts';
 export const isIncidental = (path: string, caches: RegExp | undefined): boolean =>
   /^\/dev\/|^\/tmp\/sh-np-|\/\.bash_history$/.test(path) || caches?.test(path) === true;
 
-export const FILE_CHANGES = [
+const FILE_CHANGES = [
   'write',
   'append',
   'makeDirectory',
@@ -24,19 +25,27 @@ export const FILE_CHANGES = [
   'changeTime',
 ] as const;
 
-/** Returns a copy of `target` whose named methods call `after` when they have succeeded. */
-function reporting<T extends object>(target: T, names: readonly (keyof T)[], after: (first: unknown) => void): T {
+/** Wraps the named methods of `target`, so that they call `after` when they have succeeded. */
+function reportingMethods<T extends object>(target: T, names: readonly (keyof T)[], after: (first: unknown) => void): Partial<T> {
   const wrap = (name: keyof T) =>
     function (...args: unknown[]): unknown {
       const result = (target[name] as (...args: unknown[]) => unknown)(...args);
       after(args[0]);
       return result;
     };
-  return { ...target, ...Object.fromEntries(names.map((name) => [name, wrap(name)])) };
+  return Object.fromEntries(names.map((name) => [name, wrap(name)])) as Partial<T>;
 }
 
+const reporting = <T extends object>(target: T, names: readonly (keyof T)[], after: () => void): T => ({
+  ...target,
+  ...reportingMethods(target, names, after),
+});
+
 export const reportingFiles = (files: Files, noteChange: () => void, caches?: RegExp): Files =>
-  reporting(files, FILE_CHANGES, (path) => isIncidental(String(path), caches) || noteChange());
+  withFileMethods(
+    files,
+    reportingMethods(files, FILE_CHANGES, (path) => isIncidental(String(path), caches) || noteChange()),
+  );
 
 export const reportingPeers = (peers: ProcessView, noteChange: () => void): ProcessView => reporting(peers, ['signal'], noteChange);
 

@@ -5,7 +5,8 @@
  */
 import { byteLength } from '#stdlib';
 import { ENTRY_BYTES } from './file-tree.ts';
-import { FileError, type Files } from './files.ts';
+import { FileError, type AppendOptions, type DirectoryOptions, type WriteOptions, type FileOwner, type Files } from './files.ts';
+import { FilesView } from './files-view.ts';
 
 /** The space for all files of one machine: its own, its volumes' and what its containers write. */
 export const FILE_SPACE_BYTES = 128 * 1024 ** 2;
@@ -72,32 +73,42 @@ export function demandOrFillSpace(files: Files, space: FileSpace, path: string, 
   throw new FileError('ENOSPC', path);
 }
 
-/** Wraps `files` so that a write beyond the available space throws ENOSPC. Removing, shrinking and renaming always work. */
-export function withSpaceLimit(files: Files, measure: () => FileSpace): Files {
+class LimitedFiles extends FilesView {
+  constructor(
+    files: Files,
+    private readonly measure: () => FileSpace,
+  ) {
+    super(files);
+  }
+
   /** Throws unless `bytes` fit at `path`. For speed, it looks up the existing file's size only when space is short. */
-  const demand = (path: string, bytes: number, isAppended = false): void => {
+  #demand(path: string, bytes: number, isAppended = false): void {
     if (path.length > PATH_LENGTH_MAX) throw new FileError('ENAMETOOLONG', path);
-    const space = measure();
+    const space = this.measure();
     if (bytes + ENTRY_BYTES <= space.availableBytes) return;
-    demandSpace(files, space, path, bytes + (isAppended ? (files.stat(path)?.sizeBytes ?? 0) : 0));
-  };
-  return {
-    ...files,
-    write(path, content, options) {
-      demand(path, byteLength(content));
-      files.write(path, content, options);
-    },
-    append(path, content, options) {
-      demand(path, byteLength(content), true);
-      files.append(path, content, options);
-    },
-    makeDirectory(path, options) {
-      demand(path, 0);
-      files.makeDirectory(path, options);
-    },
-    symlink(target, path, options) {
-      demand(path, target.length);
-      files.symlink(target, path, options);
-    },
-  };
+    demandSpace(this.inner, space, path, bytes + (isAppended ? (this.inner.stat(path)?.sizeBytes ?? 0) : 0));
+  }
+
+  override write(path: string, content: string | Uint8Array, options?: WriteOptions): void {
+    this.#demand(path, byteLength(content));
+    this.inner.write(path, content, options);
+  }
+
+  override append(path: string, content: string | Uint8Array, options?: AppendOptions): void {
+    this.#demand(path, byteLength(content), true);
+    this.inner.append(path, content, options);
+  }
+
+  override makeDirectory(path: string, options?: DirectoryOptions): void {
+    this.#demand(path, 0);
+    this.inner.makeDirectory(path, options);
+  }
+
+  override symlink(target: string, path: string, options?: { owner?: FileOwner }): void {
+    this.#demand(path, target.length);
+    this.inner.symlink(target, path, options);
+  }
 }
+
+/** Wraps `files` so that a write beyond the available space throws ENOSPC. Removing, shrinking and renaming always work. */
+export const withSpaceLimit = (files: Files, measure: () => FileSpace): Files => new LimitedFiles(files, measure);

@@ -5,7 +5,17 @@
 import { byteLength, bytesOf, hasRawBytes } from '#stdlib';
 import type { Stop } from '../machine/clock.ts';
 import { appendBytes, type UsedLengths } from './growing-bytes.ts';
-import { FileError, type Backing, type FileListener, type FileOwner, type Files, type FileStat } from './files.ts';
+import {
+  FileError,
+  type AppendOptions,
+  type DirectoryOptions,
+  type WriteOptions,
+  type Backing,
+  type FileListener,
+  type FileOwner,
+  type Files,
+  type FileStat,
+} from './files.ts';
 
 /** A file, a directory or a link, as stored. */
 export type Node = { mode: number; modifiedMs: number } & FileOwner &
@@ -88,9 +98,7 @@ export interface TreeOptions {
   readonly onDirectoryGone?: (path: string) => void;
   readonly sync?: () => Promise<void>;
   /** Reports a change in disk usage, which can be negative. `load` doesn't trigger it. */
-  readonly onGrowth?: (bytes: number) => void;
-  /** Called before each change. It throws a FileError if the tree isn't writable. */
-  readonly checkWritable?: (path: string) => void;
+  readonly onGrowth?: ((bytes: number) => void) | undefined;
 }
 
 /** A tree and access to its nodes for persistence. */
@@ -105,12 +113,13 @@ const ROOT: FileOwner = { uid: 0, gid: 0 };
 /** The setgid bit. New entries in a directory that has it inherit the directory's group. */
 const SETGID = 0o2000;
 
-const newDirectory = (mode: number, modifiedMs: number, owner: FileOwner = ROOT): Directory => ({
+const newDirectory = (mode: number, modifiedMs: number, { uid, gid }: FileOwner = ROOT): Directory => ({
   kind: 'directory',
   entries: new Map(),
   mode,
   modifiedMs,
-  ...owner,
+  uid,
+  gid,
 });
 
 /** Returns the owner for a new entry in `parent`. */
@@ -162,232 +171,257 @@ export function spaceOf(top: Node | undefined): number {
   return bytes;
 }
 
-export function createFileTree(options: TreeOptions): FileTree {
-  const root = newDirectory(0o755, options.nowMs());
-  const watchers = new Map<string, Set<FileListener>>();
-  const usedLengths: UsedLengths = new WeakMap();
+class Tree implements FileTree {
+  readonly root: Directory;
+  readonly #options: TreeOptions;
   /** Caches directory lookups, like the kernel's dentry cache. It's cleared when a directory is removed. */
-  const directoryCache = new Map<string, Directory>();
-  const find = (path: string, followLast: boolean): Found => {
+  readonly #directoryCache = new Map<string, Directory>();
+  #watchers: Map<string, Set<FileListener>> | undefined;
+  #usedLengths: UsedLengths | undefined;
+
+  constructor(options: TreeOptions) {
+    this.#options = options;
+    this.root = newDirectory(0o755, options.nowMs());
+  }
+
+  #find(path: string, followLast: boolean): Found {
     const slash = path.lastIndexOf('/');
     const directory = path.slice(0, slash + 1);
     const name = path.slice(slash + 1);
-    const parent = directoryCache.get(directory);
+    const parent = this.#directoryCache.get(directory);
     const node = parent?.entries.get(name);
     if (parent && (node ? node.kind !== 'symlink' : !/^\.{0,2}$/.test(name))) return { node, parent, name, path };
-    const found = walk(root, path, followLast, 0);
-    if (directoryCache.size >= DIRECTORY_CACHE_MAX) directoryCache.clear();
-    if (found.parent && found.path === path) directoryCache.set(directory, found.parent);
+    const found = walk(this.root, path, followLast, 0);
+    if (this.#directoryCache.size >= DIRECTORY_CACHE_MAX) this.#directoryCache.clear();
+    if (found.parent && found.path === path) this.#directoryCache.set(directory, found.parent);
     return found;
-  };
-  const changed = (path: string): void => {
-    options.onChange?.(path);
-    if (watchers.size === 0) return;
+  }
+
+  #changed(path: string): void {
+    this.#options.onChange?.(path);
+    const watchers = this.#watchers;
+    if (!watchers) return;
     for (const watched of [...watchers.keys()])
       if (isWithin(path, watched)) for (const listener of [...(watchers.get(watched) ?? [])]) listener(path);
-  };
-  const gone = (path: string, node: Node): void => {
+  }
+
+  #gone(path: string, node: Node): void {
     if (node.kind === 'directory') {
-      directoryCache.clear();
-      options.onDirectoryGone?.(path);
+      this.#directoryCache.clear();
+      this.#options.onDirectoryGone?.(path);
     }
-    changed(path);
-  };
-  const mustFind = (path: string): Node => {
-    const { node } = find(path, true);
+    this.#changed(path);
+  }
+
+  #mustFind(path: string): Node {
+    const { node } = this.#find(path, true);
     if (!node) throw new FileError('ENOENT', path);
     return node;
-  };
-  const contentAt = (path: string): string | Uint8Array => {
-    const node = mustFind(path);
+  }
+
+  #contentAt(path: string): string | Uint8Array {
+    const node = this.#mustFind(path);
     if (node.kind !== 'file') throw new FileError('EISDIR', path);
-    return node.backing && options.stores ? options.stores.text(node.backing, path) : node.content;
-  };
-  const writable = (path: string): void => options.checkWritable?.(path);
+    return node.backing && this.#options.stores ? this.#options.stores.text(node.backing, path) : node.content;
+  }
+
   /** Puts a node under a name, or removes what is there. */
-  const replace = (parent: Directory, name: string, node: Node | undefined): void => {
+  #replace(parent: Directory, name: string, node: Node | undefined): void {
     const old = parent.entries.get(name);
-    if (old) options.stores?.onUnlink(old);
-    options.onGrowth?.(spaceOf(node) - spaceOf(old));
+    if (old) this.#options.stores?.onUnlink(old);
+    this.#options.onGrowth?.(spaceOf(node) - spaceOf(old));
     if (node) parent.entries.set(name, node);
     else parent.entries.delete(name);
-  };
+  }
+
   /** Writes a file. An existing file keeps its owner and, by default, its mode. */
-  const put = (
+  #put(
     path: string,
     content: (existing: Node | undefined) => string | Uint8Array,
-    { mode, owner, backedBy }: NonNullable<Parameters<Files['write']>[2]>,
+    { mode, owner, backedBy }: WriteOptions,
     appended?: string | Uint8Array,
-  ): void => {
-    writable(path);
-    const found = find(path, true);
+  ): void {
+    const found = this.#find(path, true);
     if (found.node?.kind === 'directory') throw new FileError('EISDIR', path);
-    if (!found.parent) throw new FileError(find(parentOf(found.path), true).node ? 'ENOTDIR' : 'ENOENT', path);
+    if (!found.parent) throw new FileError(this.#find(parentOf(found.path), true).node ? 'ENOTDIR' : 'ENOENT', path);
     // Appending nothing, as when a file is only opened for appending, leaves an existing file unchanged.
     if (found.node && appended?.length === 0) return;
     const { uid, gid } = found.node ?? ownerIn(found.parent, owner);
     const oldBacking = backingOf(found.node);
-    if (oldBacking && appended === undefined) options.stores?.onOverwrite(oldBacking);
-    replace(found.parent, found.name, {
+    if (oldBacking && appended === undefined) this.#options.stores?.onOverwrite(oldBacking);
+    this.#replace(found.parent, found.name, {
       kind: 'file',
-      ...(backedBy && options.stores && { backing: backedBy }),
+      ...(backedBy && this.#options.stores && { backing: backedBy }),
       content: content(found.node),
       // Update the cached size, so that appending to a long log doesn't measure it again.
       ...(appended !== undefined && found.node && !oldBacking && { countedBytes: sizeOf(found.node) + byteLength(appended) }),
       mode: mode ?? found.node?.mode ?? 0o644,
-      modifiedMs: options.nowMs(),
+      modifiedMs: this.#options.nowMs(),
       uid,
       gid,
     });
-    changed(found.path);
-  };
-  const tree: FileTree = {
-    root,
-    nodeAt: (path) => find(path, false).node,
-    load(path, node) {
-      directoryCache.clear();
-      const parts = pathParts(path);
-      let directory = root;
-      for (const part of parts.slice(0, -1)) {
-        let next = directory.entries.get(part);
-        if (next?.kind !== 'directory') {
-          next = newDirectory(0o755, options.nowMs());
-          directory.entries.set(part, next);
-        }
-        directory = next;
+    this.#changed(found.path);
+  }
+
+  nodeAt(path: string): Node | undefined {
+    return this.#find(path, false).node;
+  }
+
+  load(path: string, node: Node): void {
+    this.#directoryCache.clear();
+    const parts = pathParts(path);
+    let directory = this.root;
+    for (const part of parts.slice(0, -1)) {
+      let next = directory.entries.get(part);
+      if (next?.kind !== 'directory') {
+        next = newDirectory(0o755, this.#options.nowMs());
+        directory.entries.set(part, next);
       }
-      const existing = directory.entries.get(parts.at(-1)!);
-      if (existing?.kind === 'directory' && node.kind === 'directory')
-        Object.assign(existing, { mode: node.mode, modifiedMs: node.modifiedMs, uid: node.uid, gid: node.gid });
-      else directory.entries.set(parts.at(-1)!, node);
-    },
-    stat(path, statOptions = {}): FileStat | undefined {
-      const { node } = find(path, statOptions.follow !== false);
-      if (!node) return undefined;
-      const { kind, mode, modifiedMs, uid, gid } = node;
-      const stat = { kind, sizeBytes: sizeOf(node), mode, modifiedMs, uid, gid };
-      const backing = backingOf(node);
-      return backing && options.stores ? backedStat(stat, backing, options.stores) : stat;
-    },
-    readText(path) {
-      const content = contentAt(path);
-      return typeof content === 'string' ? content : new TextDecoder().decode(content);
-    },
-    readBytes(path) {
-      return bytesOf(contentAt(path));
-    },
-    write(path, content, writeOptions = {}) {
-      put(path, () => storable(content), writeOptions);
-    },
-    append(path, content, appendOptions = {}) {
-      const joined = (existing: Node | undefined): string | Uint8Array => {
-        const before = existing ? contentAt(path) : '';
-        if (typeof before === 'string' && typeof content === 'string' && !hasRawBytes(content)) return before + content;
-        return appendBytes(usedLengths, bytesOf(before), bytesOf(content));
-      };
-      put(path, joined, appendOptions, content);
-    },
-    list(path) {
-      const node = mustFind(path);
-      if (node.kind !== 'directory') throw new FileError('ENOTDIR', path);
-      return [...node.entries.keys()].sort();
-    },
-    makeDirectory(path, makeOptions = {}) {
-      writable(path);
-      if (path.includes('\0')) throw new FileError('ENOENT', path);
-      const make = (directory: string): void => {
-        let found = find(directory, true);
-        if (found.node) {
-          if (!makeOptions.recursive) throw new FileError('EEXIST', path);
-          if (found.node.kind !== 'directory') throw new FileError('ENOTDIR', path);
-          return;
-        }
-        if (!found.parent && makeOptions.recursive) {
-          make(parentOf(directory));
-          found = find(directory, true);
-        }
-        if (!found.parent) throw new FileError('ENOENT', path);
-        const mode = (makeOptions.mode ?? 0o755) | (found.parent.mode & SETGID);
-        replace(found.parent, found.name, newDirectory(mode, options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
-        changed(found.path);
-      };
-      make(cleanPath(path));
-    },
-    remove(path, removeOptions = {}) {
-      writable(path);
-      const found = find(path, false);
-      if (!found.node || !found.parent) throw new FileError('ENOENT', path);
-      if (found.node.kind === 'directory' && found.node.entries.size > 0 && !removeOptions.recursive)
-        throw new FileError('ENOTEMPTY', path);
-      replace(found.parent, found.name, undefined);
-      gone(found.path, found.node);
-    },
-    rename(from, to) {
-      writable(to);
-      const source = find(from, false);
-      if (!source.node || !source.parent) throw new FileError('ENOENT', from);
-      const target = find(to, false);
-      if (!target.parent) throw new FileError('ENOENT', to);
-      if (target.node === source.node) return;
-      demandMovable(from, source.node.kind, to, target.node?.kind);
-      if (target.node?.kind === 'directory' && target.node.entries.size > 0) throw new FileError('ENOTEMPTY', to);
-      if (target.node) replace(target.parent, target.name, undefined);
-      source.parent.entries.delete(source.name);
-      target.parent.entries.set(target.name, source.node);
-      gone(source.path, source.node);
-      const notify = (path: string, node: Node): void => {
-        changed(path);
-        if (node.kind === 'directory') for (const [name, child] of node.entries) notify(`${path}/${name}`, child);
-      };
-      notify(target.path, source.node);
-    },
-    symlink(target, path, linkOptions = {}) {
-      writable(path);
-      const found = find(path, false);
-      if (found.node) throw new FileError('EEXIST', path);
+      directory = next;
+    }
+    const existing = directory.entries.get(parts.at(-1)!);
+    if (existing?.kind === 'directory' && node.kind === 'directory')
+      Object.assign(existing, { mode: node.mode, modifiedMs: node.modifiedMs, uid: node.uid, gid: node.gid });
+    else directory.entries.set(parts.at(-1)!, node);
+  }
+
+  stat(path: string, statOptions: { follow?: boolean } = {}): FileStat | undefined {
+    const { node } = this.#find(path, statOptions.follow !== false);
+    if (!node) return undefined;
+    const { kind, mode, modifiedMs, uid, gid } = node;
+    const stat = { kind, sizeBytes: sizeOf(node), mode, modifiedMs, uid, gid };
+    const backing = backingOf(node);
+    return backing && this.#options.stores ? backedStat(stat, backing, this.#options.stores) : stat;
+  }
+
+  readText(path: string): string {
+    const content = this.#contentAt(path);
+    return typeof content === 'string' ? content : new TextDecoder().decode(content);
+  }
+
+  readBytes(path: string): Uint8Array {
+    return bytesOf(this.#contentAt(path));
+  }
+
+  write(path: string, content: string | Uint8Array, writeOptions: WriteOptions = {}): void {
+    this.#put(path, () => storable(content), writeOptions);
+  }
+
+  append(path: string, content: string | Uint8Array, appendOptions: AppendOptions = {}): void {
+    const joined = (existing: Node | undefined): string | Uint8Array => {
+      const before = existing ? this.#contentAt(path) : '';
+      if (typeof before === 'string' && typeof content === 'string' && !hasRawBytes(content)) return before + content;
+      return appendBytes((this.#usedLengths ??= new WeakMap()), bytesOf(before), bytesOf(content));
+    };
+    this.#put(path, joined, appendOptions, content);
+  }
+
+  list(path: string): string[] {
+    const node = this.#mustFind(path);
+    if (node.kind !== 'directory') throw new FileError('ENOTDIR', path);
+    return [...node.entries.keys()].sort();
+  }
+
+  makeDirectory(path: string, makeOptions: DirectoryOptions = {}): void {
+    if (path.includes('\0')) throw new FileError('ENOENT', path);
+    const make = (directory: string): void => {
+      let found = this.#find(directory, true);
+      if (found.node) {
+        if (!makeOptions.recursive) throw new FileError('EEXIST', path);
+        if (found.node.kind !== 'directory') throw new FileError('ENOTDIR', path);
+        return;
+      }
+      if (!found.parent && makeOptions.recursive) {
+        make(parentOf(directory));
+        found = this.#find(directory, true);
+      }
       if (!found.parent) throw new FileError('ENOENT', path);
-      const owner = ownerIn(found.parent, linkOptions.owner);
-      replace(found.parent, found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: options.nowMs(), ...owner });
-      changed(found.path);
-    },
-    readLink(path) {
-      const { node } = find(path, false);
-      if (!node) throw new FileError('ENOENT', path);
-      if (node.kind !== 'symlink') throw new FileError('EINVAL', path);
-      return node.target;
-    },
-    changeMode(path, mode) {
-      writable(path);
-      const found = find(path, true);
-      if (!found.node) throw new FileError('ENOENT', path);
-      found.node.mode = mode;
-      changed(found.path);
-    },
-    changeOwner(path, { uid, gid }, ownerOptions = {}) {
-      writable(path);
-      const found = find(path, ownerOptions.follow !== false);
-      if (!found.node) throw new FileError('ENOENT', path);
-      Object.assign(found.node, { uid, gid });
-      changed(found.path);
-    },
-    changeTime(path, modifiedMs) {
-      writable(path);
-      const found = find(path, true);
-      if (!found.node) throw new FileError('ENOENT', path);
-      found.node.modifiedMs = modifiedMs;
-      changed(found.path);
-    },
-    watch(path, listener): Stop {
-      const key = cleanPath(path);
-      const listeners = watchers.get(key) ?? new Set();
-      watchers.set(key, listeners);
-      listeners.add(listener);
-      return () => {
-        listeners.delete(listener);
-        if (listeners.size === 0) watchers.delete(key);
-      };
-    },
-    sync: () => options.sync?.() ?? Promise.resolve(),
-  };
-  return tree;
+      const mode = (makeOptions.mode ?? 0o755) | (found.parent.mode & SETGID);
+      this.#replace(found.parent, found.name, newDirectory(mode, this.#options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
+      this.#changed(found.path);
+    };
+    make(cleanPath(path));
+  }
+
+  remove(path: string, removeOptions: { recursive?: boolean } = {}): void {
+    const found = this.#find(path, false);
+    if (!found.node || !found.parent) throw new FileError('ENOENT', path);
+    if (found.node.kind === 'directory' && found.node.entries.size > 0 && !removeOptions.recursive) throw new FileError('ENOTEMPTY', path);
+    this.#replace(found.parent, found.name, undefined);
+    this.#gone(found.path, found.node);
+  }
+
+  rename(from: string, to: string): void {
+    const source = this.#find(from, false);
+    if (!source.node || !source.parent) throw new FileError('ENOENT', from);
+    const target = this.#find(to, false);
+    if (!target.parent) throw new FileError('ENOENT', to);
+    if (target.node === source.node) return;
+    demandMovable(from, source.node.kind, to, target.node?.kind);
+    if (target.node?.kind === 'directory' && target.node.entries.size > 0) throw new FileError('ENOTEMPTY', to);
+    if (target.node) this.#replace(target.parent, target.name, undefined);
+    source.parent.entries.delete(source.name);
+    target.parent.entries.set(target.name, source.node);
+    this.#gone(source.path, source.node);
+    const notify = (path: string, node: Node): void => {
+      this.#changed(path);
+      if (node.kind === 'directory') for (const [name, child] of node.entries) notify(`${path}/${name}`, child);
+    };
+    notify(target.path, source.node);
+  }
+
+  symlink(target: string, path: string, linkOptions: { owner?: FileOwner } = {}): void {
+    const found = this.#find(path, false);
+    if (found.node) throw new FileError('EEXIST', path);
+    if (!found.parent) throw new FileError('ENOENT', path);
+    const owner = ownerIn(found.parent, linkOptions.owner);
+    this.#replace(found.parent, found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: this.#options.nowMs(), ...owner });
+    this.#changed(found.path);
+  }
+
+  readLink(path: string): string {
+    const { node } = this.#find(path, false);
+    if (!node) throw new FileError('ENOENT', path);
+    if (node.kind !== 'symlink') throw new FileError('EINVAL', path);
+    return node.target;
+  }
+
+  changeMode(path: string, mode: number): void {
+    const found = this.#find(path, true);
+    if (!found.node) throw new FileError('ENOENT', path);
+    found.node.mode = mode;
+    this.#changed(found.path);
+  }
+
+  changeOwner(path: string, { uid, gid }: FileOwner, ownerOptions: { follow?: boolean } = {}): void {
+    const found = this.#find(path, ownerOptions.follow !== false);
+    if (!found.node) throw new FileError('ENOENT', path);
+    Object.assign(found.node, { uid, gid });
+    this.#changed(found.path);
+  }
+
+  changeTime(path: string, modifiedMs: number): void {
+    const found = this.#find(path, true);
+    if (!found.node) throw new FileError('ENOENT', path);
+    found.node.modifiedMs = modifiedMs;
+    this.#changed(found.path);
+  }
+
+  watch(path: string, listener: FileListener): Stop {
+    const key = cleanPath(path);
+    const watchers = (this.#watchers ??= new Map<string, Set<FileListener>>());
+    const listeners = watchers.get(key) ?? new Set();
+    watchers.set(key, listeners);
+    listeners.add(listener);
+    return () => {
+      listeners.delete(listener);
+      if (listeners.size === 0) watchers.delete(key);
+    };
+  }
+
+  sync(): Promise<void> {
+    return this.#options.sync?.() ?? Promise.resolve();
+  }
 }
+
+export const createFileTree = (options: TreeOptions): FileTree => new Tree(options);

@@ -82,9 +82,24 @@ export interface StreamFile {
 /** A change under a watched path: the absolute path that changed. */
 export type FileListener = (path: string) => void;
 
+export interface AppendOptions {
+  readonly owner?: FileOwner;
+}
+
+export interface WriteOptions extends AppendOptions {
+  readonly mode?: number;
+  readonly backedBy?: Backing;
+}
+
+export interface DirectoryOptions {
+  readonly recursive?: boolean;
+  readonly mode?: number;
+  readonly owner?: FileOwner;
+}
+
 /**
  * A file tree. All operations except `sync` are synchronous and in memory. New entries belong to `owner`, or root by default, and inherit
- * the group of a setgid directory.
+ * the group of a setgid directory. To change some of its methods, use `withFileMethods` and not a spread.
  */
 export interface Files {
   /** Returns undefined if the path doesn't exist. Follows symbolic links unless `follow` is false. */
@@ -98,12 +113,12 @@ export interface Files {
    * Creates or replaces a file. Throws ENOENT if a parent is missing. Only a machine's own tree supports `backedBy`, so check
    * `stat().backing` afterward.
    */
-  write(path: string, content: string | Uint8Array, options?: { mode?: number; owner?: FileOwner; backedBy?: Backing }): void;
+  write(path: string, content: string | Uint8Array, options?: WriteOptions): void;
   /** Appends to a file. `owner` applies only if the call creates the file. */
-  append(path: string, content: string | Uint8Array, options?: { owner?: FileOwner }): void;
+  append(path: string, content: string | Uint8Array, options?: AppendOptions): void;
   /** Names in a directory, sorted. */
   list(path: string): string[];
-  makeDirectory(path: string, options?: { recursive?: boolean; mode?: number; owner?: FileOwner }): void;
+  makeDirectory(path: string, options?: DirectoryOptions): void;
   remove(path: string, options?: { recursive?: boolean }): void;
   rename(from: string, to: string): void;
   symlink(target: string, path: string, options?: { owner?: FileOwner }): void;

@@ -3,7 +3,16 @@
  * mount.
  */
 import { cleanPath, MAX_LINKS, type FileTree } from './file-tree.ts';
-import { FileError, type Files } from './files.ts';
+import {
+  FileError,
+  type AppendOptions,
+  type DirectoryOptions,
+  type WriteOptions,
+  type FileOwner,
+  type Files,
+  type FileStat,
+} from './files.ts';
+import { FilesView } from './files-view.ts';
 
 /**
  * Link targets that aren't followed here. These devices exist only in a process's view of the files, so a write would create an ordinary
@@ -26,31 +35,77 @@ function afterLink(layer: FileTree, path: string, followsLast: boolean): string 
   return undefined;
 }
 
-/** Returns `files` with the links of its writable `layer` resolved before each access. */
-export function followingLinks<T extends Files>(layer: FileTree, files: T): T {
-  function resolved(given: string, followsLast = true): string {
+/** Resolves the links of a tree's writable `layer` before each access. */
+export class FollowingLinks extends FilesView {
+  constructor(
+    private readonly layer: FileTree,
+    files: Files,
+  ) {
+    super(files);
+  }
+
+  #resolved(given: string, followsLast = true): string {
     for (let path = given, links = 0; links <= MAX_LINKS; links++) {
-      const next = afterLink(layer, cleanPath(path), followsLast);
+      const next = afterLink(this.layer, cleanPath(path), followsLast);
       if (next === undefined) return path;
       path = next;
     }
     throw new FileError('ELOOP', given);
   }
-  const following: Partial<Files> = {
-    stat: (path, options) => files.stat(resolved(path, options?.follow), options),
-    readText: (path) => files.readText(resolved(path)),
-    readBytes: (path) => files.readBytes(resolved(path)),
-    write: (path, content, options) => files.write(resolved(path), content, options),
-    append: (path, content, options) => files.append(resolved(path), content, options),
-    list: (path) => files.list(resolved(path)),
-    makeDirectory: (path, options) => files.makeDirectory(resolved(path, options?.recursive === true), options),
-    remove: (path, options) => files.remove(resolved(path, false), options),
-    rename: (from, to) => files.rename(resolved(from, false), resolved(to, false)),
-    symlink: (target, path, options) => files.symlink(target, resolved(path, false), options),
-    readLink: (path) => files.readLink(resolved(path, false)),
-    changeMode: (path, mode) => files.changeMode(resolved(path), mode),
-    changeOwner: (path, owner, options) => files.changeOwner(resolved(path, options?.follow), owner, options),
-    changeTime: (path, modifiedMs) => files.changeTime(resolved(path), modifiedMs),
-  };
-  return { ...files, ...following };
+
+  override stat(path: string, options?: { follow?: boolean }): FileStat | undefined {
+    return this.inner.stat(this.#resolved(path, options?.follow), options);
+  }
+
+  override readText(path: string): string {
+    return this.inner.readText(this.#resolved(path));
+  }
+
+  override readBytes(path: string): Uint8Array {
+    return this.inner.readBytes(this.#resolved(path));
+  }
+
+  override write(path: string, content: string | Uint8Array, options?: WriteOptions): void {
+    this.inner.write(this.#resolved(path), content, options);
+  }
+
+  override append(path: string, content: string | Uint8Array, options?: AppendOptions): void {
+    this.inner.append(this.#resolved(path), content, options);
+  }
+
+  override list(path: string): string[] {
+    return this.inner.list(this.#resolved(path));
+  }
+
+  override makeDirectory(path: string, options?: DirectoryOptions): void {
+    this.inner.makeDirectory(this.#resolved(path, options?.recursive === true), options);
+  }
+
+  override remove(path: string, options?: { recursive?: boolean }): void {
+    this.inner.remove(this.#resolved(path, false), options);
+  }
+
+  override rename(from: string, to: string): void {
+    this.inner.rename(this.#resolved(from, false), this.#resolved(to, false));
+  }
+
+  override symlink(target: string, path: string, options?: { owner?: FileOwner }): void {
+    this.inner.symlink(target, this.#resolved(path, false), options);
+  }
+
+  override readLink(path: string): string {
+    return this.inner.readLink(this.#resolved(path, false));
+  }
+
+  override changeMode(path: string, mode: number): void {
+    this.inner.changeMode(this.#resolved(path), mode);
+  }
+
+  override changeOwner(path: string, owner: FileOwner, options?: { follow?: boolean }): void {
+    this.inner.changeOwner(this.#resolved(path, options?.follow), owner, options);
+  }
+
+  override changeTime(path: string, modifiedMs: number): void {
+    this.inner.changeTime(this.#resolved(path), modifiedMs);
+  }
 }

@@ -1,6 +1,15 @@
 /** Enforces a user's file permissions as in path_resolution(7), and makes that user the owner of new files. */
 import { cleanPath, pathParts } from './file-tree.ts';
-import { FileError, type FileOwner, type Files, type FileStat } from './files.ts';
+import {
+  FileError,
+  type AppendOptions,
+  type DirectoryOptions,
+  type WriteOptions,
+  type FileOwner,
+  type Files,
+  type FileStat,
+} from './files.ts';
+import { FilesView } from './files-view.ts';
 
 export interface Credentials extends FileOwner {
   /** Supplementary groups. */
@@ -30,117 +39,142 @@ export function isPermitted(who: Credentials, { uid, gid, mode, kind }: FileStat
 
 const parentOf = (path: string): string => `/${pathParts(path).slice(0, -1).join('/')}`;
 
-/** Wraps `files` with permission checks for a user. */
-export function filesOf(files: Files, who: Credentials): Files {
-  const owner: FileOwner = { uid: who.uid, gid: who.gid };
-  const mayAll = isCapable(who, 'DAC_OVERRIDE');
-  const search = (path: string): void => {
-    if (mayAll) return;
+class UserFiles extends FilesView {
+  readonly #who: Credentials;
+  readonly #owner: FileOwner;
+  readonly #mayAll: boolean;
+
+  constructor(files: Files, who: Credentials) {
+    super(files);
+    this.#who = who;
+    this.#owner = { uid: who.uid, gid: who.gid };
+    this.#mayAll = isCapable(who, 'DAC_OVERRIDE');
+  }
+
+  #search(path: string): void {
+    if (this.#mayAll) return;
     const clean = cleanPath(path);
     for (let slash = clean === '/' ? -1 : 0; slash >= 0; slash = clean.indexOf('/', slash + 1)) {
-      const stat = files.stat(clean.slice(0, slash || 1));
+      const stat = this.inner.stat(clean.slice(0, slash || 1));
       if (!stat) return;
-      if (stat.kind === 'directory' && !isPermitted(who, stat, SEARCH)) throw new FileError('EACCES', path);
+      if (stat.kind === 'directory' && !isPermitted(this.#who, stat, SEARCH)) throw new FileError('EACCES', path);
     }
-  };
-  const need = (path: string, wanted: number): FileStat | undefined => {
-    search(path);
-    const stat = files.stat(path);
-    if (stat && !mayAll && !isPermitted(who, stat, wanted)) throw new FileError('EACCES', path);
+  }
+
+  #need(path: string, wanted: number): FileStat | undefined {
+    this.#search(path);
+    const stat = this.inner.stat(path);
+    if (stat && !this.#mayAll && !isPermitted(this.#who, stat, wanted)) throw new FileError('EACCES', path);
     return stat;
-  };
-  const needParent = (path: string): void => {
-    if (!mayAll) need(parentOf(path), WRITE | SEARCH);
-  };
+  }
+
+  #needParent(path: string): void {
+    if (!this.#mayAll) this.#need(parentOf(path), WRITE | SEARCH);
+  }
+
   /** Checks permission to remove a directory entry, including the sticky bit. */
-  const needRemoval = (path: string): void => {
-    needParent(path);
-    const parent = files.stat(parentOf(path));
-    const stat = files.stat(path, { follow: false });
-    if (!parent || !stat || !(parent.mode & STICKY) || isCapable(who, 'FOWNER')) return;
-    if (stat.uid !== who.uid && parent.uid !== who.uid) throw new FileError('EPERM', path);
-  };
-  return {
-    ...files,
-    stat(path, options) {
-      search(path);
-      return files.stat(path, options);
-    },
-    readText(path) {
-      need(path, READ);
-      return files.readText(path);
-    },
-    readBytes(path) {
-      need(path, READ);
-      return files.readBytes(path);
-    },
-    write(path, content, options = {}) {
-      if (!need(path, WRITE)) needParent(path);
-      files.write(path, content, { owner, ...options });
-    },
-    append(path, content, options = {}) {
-      if (!need(path, WRITE)) needParent(path);
-      files.append(path, content, { owner, ...options });
-    },
-    list(path) {
-      need(path, READ);
-      return files.list(path);
-    },
-    makeDirectory(path, options = {}) {
-      search(path);
-      if (!options.recursive) {
-        if (!files.stat(path)) needParent(path);
-        return files.makeDirectory(path, { owner, ...options });
-      }
-      const parts = pathParts(path);
-      for (let depth = 1; depth <= parts.length; depth++) {
-        const part = `/${parts.slice(0, depth).join('/')}`;
-        if (files.stat(part)) continue;
-        needParent(part);
-        files.makeDirectory(part, { owner, ...options, recursive: false });
-      }
-      // Let the underlying tree throw the error if the path is an existing file.
-      files.makeDirectory(path, options);
-    },
-    remove(path, options) {
-      needRemoval(path);
-      files.remove(path, options);
-    },
-    rename(from, to) {
-      needRemoval(from);
-      if (files.stat(to, { follow: false })) needRemoval(to);
-      else needParent(to);
-      files.rename(from, to);
-    },
-    symlink(target, path, options) {
-      needParent(path);
-      files.symlink(target, path, { owner, ...options });
-    },
-    readLink(path) {
-      search(path);
-      return files.readLink(path);
-    },
-    changeMode(path, mode) {
-      search(path);
-      const stat = files.stat(path);
-      if (stat && stat.uid !== who.uid && !isCapable(who, 'FOWNER')) throw new FileError('EPERM', path);
-      files.changeMode(path, mode);
-    },
-    changeOwner(path, wanted, options) {
-      search(path);
-      const stat = files.stat(path, options);
-      const isOwnGroup = stat?.uid === who.uid && wanted.uid === stat.uid && [who.gid, ...who.groups].includes(wanted.gid);
-      if (stat && !isOwnGroup && !isCapable(who, 'CHOWN')) throw new FileError('EPERM', path);
-      files.changeOwner(path, wanted, options);
-    },
-    changeTime(path, modifiedMs) {
-      if (files.streamAt?.(path)) return;
-      const stat = need(path, 0);
-      if (stat && stat.uid !== who.uid && !isCapable(who, 'FOWNER')) throw new FileError('EPERM', path);
-      files.changeTime(path, modifiedMs);
-    },
-  };
+  #needRemoval(path: string): void {
+    this.#needParent(path);
+    const parent = this.inner.stat(parentOf(path));
+    const stat = this.inner.stat(path, { follow: false });
+    if (!parent || !stat || !(parent.mode & STICKY) || isCapable(this.#who, 'FOWNER')) return;
+    if (stat.uid !== this.#who.uid && parent.uid !== this.#who.uid) throw new FileError('EPERM', path);
+  }
+
+  override stat(path: string, options?: { follow?: boolean }): FileStat | undefined {
+    this.#search(path);
+    return this.inner.stat(path, options);
+  }
+
+  override readText(path: string): string {
+    this.#need(path, READ);
+    return this.inner.readText(path);
+  }
+
+  override readBytes(path: string): Uint8Array {
+    this.#need(path, READ);
+    return this.inner.readBytes(path);
+  }
+
+  override write(path: string, content: string | Uint8Array, options: WriteOptions = {}): void {
+    if (!this.#need(path, WRITE)) this.#needParent(path);
+    this.inner.write(path, content, { owner: this.#owner, ...options });
+  }
+
+  override append(path: string, content: string | Uint8Array, options: AppendOptions = {}): void {
+    if (!this.#need(path, WRITE)) this.#needParent(path);
+    this.inner.append(path, content, { owner: this.#owner, ...options });
+  }
+
+  override list(path: string): string[] {
+    this.#need(path, READ);
+    return this.inner.list(path);
+  }
+
+  override makeDirectory(path: string, options: DirectoryOptions = {}): void {
+    this.#search(path);
+    if (!options.recursive) {
+      if (!this.inner.stat(path)) this.#needParent(path);
+      return this.inner.makeDirectory(path, { owner: this.#owner, ...options });
+    }
+    const parts = pathParts(path);
+    for (let depth = 1; depth <= parts.length; depth++) {
+      const part = `/${parts.slice(0, depth).join('/')}`;
+      if (this.inner.stat(part)) continue;
+      this.#needParent(part);
+      this.inner.makeDirectory(part, { owner: this.#owner, ...options, recursive: false });
+    }
+    // Let the underlying tree throw the error if the path is an existing file.
+    this.inner.makeDirectory(path, options);
+  }
+
+  override remove(path: string, options?: { recursive?: boolean }): void {
+    this.#needRemoval(path);
+    this.inner.remove(path, options);
+  }
+
+  override rename(from: string, to: string): void {
+    this.#needRemoval(from);
+    if (this.inner.stat(to, { follow: false })) this.#needRemoval(to);
+    else this.#needParent(to);
+    this.inner.rename(from, to);
+  }
+
+  override symlink(target: string, path: string, options?: { owner?: FileOwner }): void {
+    this.#needParent(path);
+    this.inner.symlink(target, path, { owner: this.#owner, ...options });
+  }
+
+  override readLink(path: string): string {
+    this.#search(path);
+    return this.inner.readLink(path);
+  }
+
+  override changeMode(path: string, mode: number): void {
+    this.#search(path);
+    const stat = this.inner.stat(path);
+    if (stat && stat.uid !== this.#who.uid && !isCapable(this.#who, 'FOWNER')) throw new FileError('EPERM', path);
+    this.inner.changeMode(path, mode);
+  }
+
+  override changeOwner(path: string, wanted: FileOwner, options?: { follow?: boolean }): void {
+    this.#search(path);
+    const stat = this.inner.stat(path, options);
+    const isOwnGroup = stat?.uid === this.#who.uid && wanted.uid === stat.uid && [this.#who.gid, ...this.#who.groups].includes(wanted.gid);
+    if (stat && !isOwnGroup && !isCapable(this.#who, 'CHOWN')) throw new FileError('EPERM', path);
+    this.inner.changeOwner(path, wanted, options);
+  }
+
+  override changeTime(path: string, modifiedMs: number): void {
+    if (this.inner.streamAt?.(path)) return;
+    const stat = this.#need(path, 0);
+    if (stat && stat.uid !== this.#who.uid && !isCapable(this.#who, 'FOWNER')) throw new FileError('EPERM', path);
+    this.inner.changeTime(path, modifiedMs);
+  }
 }
+
+/** Wraps `files` with permission checks for a user. */
+export const filesOf = (files: Files, who: Credentials): Files => new UserFiles(files, who);
 
 /** Files below a directory as if it were the root (chroot). */
 export function rootedAt(files: Files, directory: string): Files {

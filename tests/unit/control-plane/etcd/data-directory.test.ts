@@ -1,7 +1,7 @@
 // @covers src/os/host/storage/file-store.ts
 // @covers src/control-plane/etcd/store-pointers.ts
 import { etcd } from '#etcd';
-import { DiskError, parentOf, parseStore, storeText, type Child, type Files } from '#host';
+import { DiskError, parentOf, parseStore, storeText, withFileMethods, type Child, type Files } from '#host';
 import { describe, expect, it } from 'vitest';
 import { stateInFile } from '../../../../src/control-plane/etcd/data-files.ts';
 import { addressOf, createEtcdCluster, memberName } from './etcd-cluster.ts';
@@ -144,7 +144,7 @@ describe('a data directory', () => {
     const { files } = member;
     for (const path of [WAL, DB]) files.write(path, files.readText(path));
     await member.cluster.simulation.run(11_000);
-    member.files = { ...files, sync: () => Promise.reject(new DiskError('full', 'full')) };
+    member.files = withFileMethods(files, { sync: () => Promise.reject(new DiskError('full', 'full')) });
     await member.start(DATA, 100);
     expect(await member.exitCode()).toBe(1);
     member.files = files;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createPipe, readAll } from '#host';
+import { createPipe, readAll, withFileMethods } from '#host';
 import { CNI_CONFIGURATION_PATH, configurationListOf } from '../../../../src/node/cni/configuration.ts';
 import { nodeNetwork, writeConfiguration } from '../../../../src/node/cni/node-network.ts';
 import { clientCluster } from '../../kubernetes/client/client-bench.ts';
@@ -85,6 +85,6 @@ it('needs a kubeconfig and privileges', async () => {
 it('rewrites the configuration only if it differs', () => {
   const files = filesWith({ [CNI_CONFIGURATION_PATH]: 'old' });
   writeConfiguration(files, '10.1.0.0/24');
-  writeConfiguration({ ...files, write: () => expect.unreachable() }, '10.1.0.0/24');
+  writeConfiguration(withFileMethods(files, { write: () => expect.unreachable() }), '10.1.0.0/24');
   expect(files.readText(CNI_CONFIGURATION_PATH)).toBe(configurationListOf('10.1.0.0/24'));
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { containerd } from '#containerd';
 import type { cri } from '#contracts';
-import { createHttpClient, createPipe, createRpcClient, readAll } from '#host';
+import { createHttpClient, createPipe, createRpcClient, readAll, withFileMethods } from '#host';
 import { bridgeNetwork } from '../../../../src/node/cni/bridge.ts';
 import { appBench, catalogWith, rootProcess } from './app.ts';
 import { containerConfig, createBench, sandboxConfig, type Bench } from './machine.ts';
@@ -205,7 +205,7 @@ describe('the containerd program', () => {
 it('syncs changed records to disk in batches, and logs a failed sync', async () => {
   const { machine, process, simulation, settle } = await rootProcess();
   const sync = () => Promise.reject(new Error('disk failed'));
-  machine.spawn((own) => containerd(catalogWith(), bridgeNetwork)({ ...own, files: { ...own.files, sync } }), {
+  machine.spawn((own) => containerd(catalogWith(), bridgeNetwork)({ ...own, files: withFileMethods(own.files, { sync }) }), {
     name: 'containerd',
     component: 'containerd',
     privileged: true,
