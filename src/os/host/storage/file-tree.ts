@@ -20,7 +20,7 @@ import {
 /** A file, a directory or a link, as stored. */
 export type Node = { mode: number; modifiedMs: number } & FileOwner &
   (
-    | { kind: 'file'; readonly content: string | Uint8Array; countedBytes?: number; readonly backing?: Backing }
+    | { kind: 'file'; readonly content: string | Uint8Array; countedBytes?: number | undefined; readonly backing?: Backing | undefined }
     | { kind: 'directory'; entries: Map<string, Node> }
     | { kind: 'symlink'; target: string }
   );
@@ -251,10 +251,10 @@ class Tree implements FileTree {
     if (oldBacking && appended === undefined) this.#options.stores?.onOverwrite(oldBacking);
     this.#replace(found.parent, found.name, {
       kind: 'file',
-      ...(backedBy && this.#options.stores && { backing: backedBy }),
+      backing: this.#options.stores && backedBy,
       content: content(found.node),
       // Update the cached size, so that appending to a long log doesn't measure it again.
-      ...(appended !== undefined && found.node && !oldBacking && { countedBytes: sizeOf(found.node) + byteLength(appended) }),
+      countedBytes: appended !== undefined && found.node && !oldBacking ? sizeOf(found.node) + byteLength(appended) : undefined,
       mode: mode ?? found.node?.mode ?? 0o644,
       modifiedMs: this.#options.nowMs(),
       uid,
@@ -374,8 +374,8 @@ class Tree implements FileTree {
     const found = this.#find(path, false);
     if (found.node) throw new FileError('EEXIST', path);
     if (!found.parent) throw new FileError('ENOENT', path);
-    const owner = ownerIn(found.parent, linkOptions.owner);
-    this.#replace(found.parent, found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: this.#options.nowMs(), ...owner });
+    const { uid, gid } = ownerIn(found.parent, linkOptions.owner);
+    this.#replace(found.parent, found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: this.#options.nowMs(), uid, gid });
     this.#changed(found.path);
   }
 

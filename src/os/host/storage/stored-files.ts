@@ -61,7 +61,7 @@ function nodeOf({ d, l, c, b, a, s, m: mode, t: modifiedMs, u: uid = 0, g: gid =
   if (l !== undefined) return { kind: 'symlink', target: l, mode, modifiedMs, uid, gid };
   const text = a !== undefined && before?.kind === 'file' ? `${before.content as string}${a}` : (c ?? '');
   const content = b === undefined ? text : decodeBase64(b);
-  return { kind: 'file', content, mode, modifiedMs, uid, gid, ...(s && { backing: s }) };
+  return { kind: 'file', backing: s, content, countedBytes: undefined, mode, modifiedMs, uid, gid };
 }
 
 /** Looks up a node without following any symbolic links. */
