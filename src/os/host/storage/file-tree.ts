@@ -92,6 +92,8 @@ const backingOf = (node: Node | undefined): Backing | undefined => (node?.kind =
 export interface TreeOptions {
   readonly stores?: BackingSource | undefined;
   readonly nowMs: () => number;
+  /** Whether most lookups find nothing, as in a container's writable layer. Such a tree caches none. */
+  readonly isSparse?: boolean;
   /** Called when a path is created, changed or removed. */
   readonly onChange?: (path: string) => void;
   /** Called before `onChange` when a directory is removed or moved away, with all its contents. */
@@ -175,25 +177,28 @@ class Tree implements FileTree {
   readonly root: Directory;
   readonly #options: TreeOptions;
   /** Caches directory lookups, like the kernel's dentry cache. It's cleared when a directory is removed. */
-  readonly #directoryCache = new Map<string, Directory>();
+  readonly #directoryCache: Map<string, Directory> | undefined;
   #watchers: Map<string, Set<FileListener>> | undefined;
   #usedLengths: UsedLengths | undefined;
 
   constructor(options: TreeOptions) {
     this.#options = options;
+    this.#directoryCache = options.isSparse ? undefined : new Map();
     this.root = newDirectory(0o755, options.nowMs());
   }
 
   #find(path: string, followLast: boolean): Found {
+    const cache = this.#directoryCache;
+    if (!cache) return walk(this.root, path, followLast, 0);
     const slash = path.lastIndexOf('/');
     const directory = path.slice(0, slash + 1);
     const name = path.slice(slash + 1);
-    const parent = this.#directoryCache.get(directory);
+    const parent = cache.get(directory);
     const node = parent?.entries.get(name);
     if (parent && (node ? node.kind !== 'symlink' : !/^\.{0,2}$/.test(name))) return { node, parent, name, path };
     const found = walk(this.root, path, followLast, 0);
-    if (this.#directoryCache.size >= DIRECTORY_CACHE_MAX) this.#directoryCache.clear();
-    if (found.parent && found.path === path) this.#directoryCache.set(directory, found.parent);
+    if (cache.size >= DIRECTORY_CACHE_MAX) cache.clear();
+    if (found.parent && found.path === path) cache.set(directory, found.parent);
     return found;
   }
 
@@ -207,7 +212,7 @@ class Tree implements FileTree {
 
   #gone(path: string, node: Node): void {
     if (node.kind === 'directory') {
-      this.#directoryCache.clear();
+      this.#directoryCache?.clear();
       this.#options.onDirectoryGone?.(path);
     }
     this.#changed(path);
@@ -268,7 +273,7 @@ class Tree implements FileTree {
   }
 
   load(path: string, node: Node): void {
-    this.#directoryCache.clear();
+    this.#directoryCache?.clear();
     const parts = pathParts(path);
     let directory = this.root;
     for (const part of parts.slice(0, -1)) {

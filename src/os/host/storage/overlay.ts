@@ -57,7 +57,7 @@ class Layers implements Files {
   #saved: ReturnType<Overlay['saveLayer']> | undefined;
 
   constructor(base: Files, mounts: readonly Mount[], nowMs: () => number, { readOnly = false, onGrowth, layer }: OverlayOptions) {
-    this.upper = createFileTree({ nowMs, onGrowth, onChange: () => (this.#saved = undefined) });
+    this.upper = createFileTree({ nowMs, isSparse: true, onGrowth, onChange: () => (this.#saved = undefined) });
     this.#base = base;
     this.#isReadOnly = readOnly;
     this.#ordered = mounts.map((mount) => ({ mount, at: cleanPath(mount.path) })).sort((a, b) => b.at.length - a.at.length);
@@ -98,7 +98,7 @@ class Layers implements Files {
   }
 
   #layerOf(path: string): Files | undefined {
-    if (this.upper.stat(path, { follow: false })) return this.upper;
+    if (this.upper.nodeAt(path)) return this.upper;
     return this.#isInBase(path) ? this.#base : undefined;
   }
 
@@ -107,7 +107,7 @@ class Layers implements Files {
     if (place.mount) return place;
     const layer = this.#layerOf(place.path);
     if (!layer && this.#mountNames(path).length === 0) throw new FileError('ENOENT', path);
-    return { ...place, files: layer ?? this.upper };
+    return { files: layer ?? this.upper, path: place.path, readOnly: place.readOnly, mount: undefined };
   }
 
   /** Prepares a write: throws if the path is read-only, and copies its parent directories from the image into the writable layer. */
