@@ -17,6 +17,9 @@ export const MEMORY = 'memory';
 export const journalKey = (number: number): string => JOURNAL + String(number).padStart(10, '0');
 /** The size limit for a record. It keeps records below 64 KiB, where Chromium starts to compress values or move them to separate files. */
 export const RECORD_CHARACTERS = 48_000;
+const CHANGE_CHARACTERS = 30;
+/** About how much longer a JSON text gets when it's stored as a string. */
+const ESCAPING_FACTOR = 1.2;
 
 /**
  * `d` marks a directory, `l` is a link target, `c` text, `b` base64 and `a` appended text. `m` is the mode and `t` the modification time.
@@ -38,6 +41,7 @@ interface StoredNode {
 
 /** A path's new state. Without a node, the path and everything below it were deleted. */
 export type Change = readonly [path: string, node?: StoredNode];
+type TextChange = readonly [key: string, text?: string];
 
 /** Whether a text could exceed JavaScript's string limit (about 500 million characters) as JSON, where each control character takes six. */
 const growsTooLongAsJson = (text: string): boolean => text.length > 32 * 1024 ** 2 && /(?![\t\n\r])\p{Cc}/u.test(text);
@@ -80,16 +84,35 @@ export function nodesOf(root: Node, isLeftOut: (path: string) => boolean): (read
   return found.slice(1);
 }
 
-/** Packs changes into JSON arrays of about `RECORD_CHARACTERS` at most, one for each journal record. */
-export function journalOf(changes: readonly unknown[]): string[] {
-  const values = [''];
-  for (const change of changes) {
-    const text = JSON.stringify(change);
-    const last = values.pop()!;
-    if (last && last.length + text.length > RECORD_CHARACTERS) values.push(last, text);
-    else values.push(last ? `${last},${text}` : text);
-  }
-  return values.map((value) => `[${value}]`);
+/** The length of a change's texts, and a guess at the rest of its JSON. */
+function roughLength([key, value]: Change | TextChange): number {
+  const text = typeof value === 'string' ? value : (value?.c ?? value?.a ?? value?.b ?? value?.l);
+  return CHANGE_CHARACTERS + key.length + (text?.length ?? 0);
+}
+
+/** Formats changes as one record, or as several if escaping makes them longer than expected. */
+function recordsWith(changes: readonly unknown[]): string[] {
+  const text = JSON.stringify(changes);
+  if (text.length <= RECORD_CHARACTERS || changes.length === 1) return [text];
+  const half = changes.length >> 1;
+  return [...recordsWith(changes.slice(0, half)), ...recordsWith(changes.slice(half))];
+}
+
+/** Packs changes into JSON arrays, one for each journal record. Only a record with a single change can exceed `RECORD_CHARACTERS`. */
+export function journalOf(changes: readonly (Change | TextChange)[]): string[] {
+  const values: string[] = [];
+  let start = 0;
+  let length = 0;
+  changes.forEach((change, at) => {
+    const own = roughLength(change) * ESCAPING_FACTOR;
+    if (at > start && length + own > RECORD_CHARACTERS) {
+      values.push(...recordsWith(changes.slice(start, at)));
+      start = at;
+      length = 0;
+    }
+    length += own;
+  });
+  return [...values, ...recordsWith(changes.slice(start))];
 }
 
 /** The changes in a record of either format. */
