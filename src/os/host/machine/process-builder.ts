@@ -2,7 +2,7 @@
 import { processClock } from './process-clock.ts';
 import type { ComponentProcess } from './component-events.ts';
 import type { BackedFiles } from '../storage/backed-files.ts';
-import { guardDisk } from './process-disk.ts';
+import { GuardedDisk } from './process-disk.ts';
 import type { ProcessWrites } from './process-writes.ts';
 import type { DiskQueue } from '../storage/disk-queue.ts';
 import type { Disk } from '../storage/disk.ts';
@@ -171,7 +171,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     umask: options.umask ?? DEFAULT_UMASK,
     files: new GuardedFiles(scope, filesFor(parts, credentials, control), control.writes),
     fileSpace: machine.space.measure,
-    disk: guardDisk(scope, machine.disk, machine.stores, control.writes),
+    disk: new GuardedDisk(scope, machine.disk, machine.stores, control.writes),
     diskDevice: control.writes,
     network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
     uplink: options.uplink && !peers ? guardUplink(scope, queue, options.uplink) : undefined,

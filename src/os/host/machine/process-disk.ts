@@ -1,6 +1,6 @@
 /** Ties disk operations and open file stores to a process's scope. */
 import type { BackedFiles, FileStores, OpenStore } from '../storage/backed-files.ts';
-import type { Disk, Log, Records } from '../storage/disk.ts';
+import type { Disk, Durability, Log, Records } from '../storage/disk.ts';
 import type { ProcessScope } from './process-scope.ts';
 import type { ProcessWrites } from './process-writes.ts';
 import { lengthOfAll } from '../storage/disk-queue.ts';
@@ -21,8 +21,28 @@ const guardRecords = (scope: ProcessScope, records: Records): Records => ({
   keys: (prefix) => scope.guard(records.keys(prefix)),
 });
 
-export function guardDisk(scope: ProcessScope, disk: Disk, stores: BackedFiles, writes: ProcessWrites): Disk & FileStores {
-  function open(name: string): OpenStore | undefined {
+export class GuardedDisk implements Disk, FileStores {
+  constructor(
+    private readonly scope: ProcessScope,
+    private readonly disk: Disk,
+    private readonly stores: BackedFiles,
+    private readonly writes: ProcessWrites,
+  ) {}
+
+  log(name: string, durability: Durability): Log {
+    return guardLog(this.scope, this.disk.log(name, durability), this.writes);
+  }
+
+  records(name: string): Records {
+    return guardRecords(this.scope, this.disk.records(name));
+  }
+
+  remove(name: string): Promise<void> {
+    return this.scope.guard(this.disk.remove(name));
+  }
+
+  openStore(name: string): OpenStore | undefined {
+    const { scope, stores, writes } = this;
     const store = stores.open(name);
     if (!store) return undefined;
     scope.hold('file-lock', () => store.close());
@@ -35,16 +55,12 @@ export function guardDisk(scope: ProcessScope, disk: Disk, stores: BackedFiles, 
       onOverwrite: (listener) => store.onOverwrite((backing) => scope.deliver(() => listener(backing))),
     };
   }
-  return {
-    log: (name, durability) => guardLog(scope, disk.log(name, durability), writes),
-    records: (name) => guardRecords(scope, disk.records(name)),
-    remove: (name) => scope.guard(disk.remove(name)),
-    openStore: open,
-    async createStore(prefix) {
-      const name = stores.unusedName(prefix);
-      const [registered, store] = [stores.register(name), open(name)!];
-      await scope.guard(registered);
-      return store;
-    },
-  };
+
+  async createStore(prefix: string): Promise<OpenStore> {
+    const name = this.stores.unusedName(prefix);
+    const registered = this.stores.register(name);
+    const store = this.openStore(name)!;
+    await this.scope.guard(registered);
+    return store;
+  }
 }
