@@ -95,7 +95,7 @@ export class Progress {
 
   toJSON(): SavedProgress {
     const saved = { ...this.#values };
-    for (const [name, save] of this.#savers) saved[name] = save();
+    this.#savers.forEach((save, name) => (saved[name] = save()));
     return saved;
   }
 }
@@ -116,7 +116,11 @@ export class RootProgress extends Progress {
   }
 
   #saveOrphans(): Orphan<SavedProgress>[] {
-    const running = [...this.family.running].flatMap((describe) => describe() ?? []);
-    return [...this.#orphans, ...running.map((orphan) => ({ ...orphan, progress: orphan.progress.toJSON() }))];
+    const orphans = [...this.#orphans];
+    for (const describe of this.family.running) {
+      const orphan = describe();
+      if (orphan) orphans.push({ ...orphan, progress: orphan.progress.toJSON() });
+    }
+    return orphans;
   }
 }
