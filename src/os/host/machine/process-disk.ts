@@ -29,7 +29,7 @@ export class GuardedDisk implements Disk, FileStores {
     private readonly writes: ProcessWrites,
   ) {}
 
-  log(name: string, durability: Durability): Log {
+  log(name: string, durability?: Durability): Log {
     return guardLog(this.scope, this.disk.log(name, durability), this.writes);
   }
 
