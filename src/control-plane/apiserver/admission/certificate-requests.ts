@@ -23,6 +23,7 @@ function mayUse(core: Core, { user }: AdmissionAttributes, verb: 'approve' | 'si
 export const certificateApproval: AdmissionPlugin = {
   name: 'CertificateApproval',
   isOnByDefault: true,
+  resources: ['certificatesigningrequests'],
   async validate(attributes, core) {
     if (!targetsCsr(attributes) || attributes.subresource !== 'approval' || !attributes.old) return;
     const { signerName } = (attributes.old as CertificateSigningRequest).spec;
@@ -34,6 +35,7 @@ export const certificateApproval: AdmissionPlugin = {
 export const certificateSigning: AdmissionPlugin = {
   name: 'CertificateSigning',
   isOnByDefault: true,
+  resources: ['certificatesigningrequests'],
   async validate(attributes, core) {
     if (!targetsCsr(attributes) || attributes.subresource !== 'status' || !attributes.old) return;
     const [before, after] = [attributes.old as CertificateSigningRequest, attributes.object as CertificateSigningRequest];
@@ -48,6 +50,7 @@ export const certificateSigning: AdmissionPlugin = {
 export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   isOnByDefault: true,
+  resources: ['certificatesigningrequests'],
   async validate(attributes, core) {
     if (!targetsCsr(attributes) || attributes.subresource !== '' || attributes.operation !== 'CREATE') return;
     const { signerName, request } = (attributes.object as CertificateSigningRequest).spec;

@@ -14,6 +14,7 @@ const classes = kindByGroupKind('networking.k8s.io', 'IngressClass')!;
 export const defaultIngressClass: AdmissionPlugin = {
   name: 'DefaultIngressClass',
   isOnByDefault: true,
+  resources: ['ingresses'],
   async admit(attributes, core) {
     if (attributes.operation !== 'CREATE' || !targetsResource(attributes, 'networking.k8s.io', 'ingresses')) return;
     const ingress = attributes.object as Ingress;

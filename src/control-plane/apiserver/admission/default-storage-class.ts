@@ -18,6 +18,7 @@ function defaultClass(core: Core): StorageClass | undefined {
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
   isOnByDefault: true,
+  resources: ['persistentvolumeclaims'],
   async admit(attributes, core) {
     if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'persistentvolumeclaims')) return;
     const { spec, metadata } = attributes.object as PersistentVolumeClaim;

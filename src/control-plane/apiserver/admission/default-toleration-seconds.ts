@@ -11,6 +11,7 @@ function tolerates(tolerations: readonly Toleration[], key: string): boolean {
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   isOnByDefault: true,
+  resources: ['pods'],
   async admit(attributes, core) {
     if (attributes.operation === 'DELETE' || !targetsResource(attributes, '', 'pods')) return;
     const spec = (attributes.object as Pod).spec;

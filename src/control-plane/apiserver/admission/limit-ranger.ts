@@ -100,6 +100,7 @@ const setsResources = ({ kind, operation, subresource }: AdmissionAttributes): b
 export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   isOnByDefault: true,
+  resources: ['pods', 'persistentvolumeclaims'],
   async admit(attributes, core) {
     if (!setsResources(attributes)) return;
     for (const range of rangesOf(core, attributes.namespace)) setDefaults(attributes.object as Pod, range);

@@ -100,6 +100,7 @@ async function validateToken(attributes: AdmissionAttributes, node: string, core
 export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
   isOnByDefault: false,
+  resources: ['pods', 'nodes', 'serviceaccounts', 'leases'],
   async validate(attributes, core) {
     const node = nodeOf(attributes.user);
     if (!node) return;

@@ -17,6 +17,7 @@ async function mayGrow(core: Core, { spec }: PersistentVolumeClaim): Promise<boo
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
   isOnByDefault: true,
+  resources: ['persistentvolumeclaims'],
   async validate(attributes, core) {
     if (attributes.operation !== 'UPDATE' || !targetsResource(attributes, '', 'persistentvolumeclaims')) return;
     const [claim, old] = [attributes.object as PersistentVolumeClaim, attributes.old as PersistentVolumeClaim];

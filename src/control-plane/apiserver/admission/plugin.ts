@@ -14,6 +14,8 @@ export interface AdmissionPlugin {
   readonly isOnByDefault: boolean;
   /** The feature gate that the plugin needs. Releases without the gate accept the plugin's name, but don't run it. */
   readonly since?: Change;
+  /** The plural names of the only resources that can concern the plugin. The chain doesn't call it for others. */
+  readonly resources?: readonly string[];
   /** Whether the plugin also sees CONNECT requests: exec, attach, portforward and proxy. */
   readonly seesConnections?: boolean;
   /** Changes the object in place, or throws. */
@@ -33,8 +35,10 @@ export function targetsResource(attributes: AdmissionAttributes, group: string, 
   return attributes.subresource === '' && attributes.kind.group === group && attributes.kind.plural === plural;
 }
 
-const sees = (plugin: AdmissionPlugin, { operation }: AdmissionAttributes): boolean =>
-  operation !== 'CONNECT' || plugin.seesConnections === true;
+function sees({ resources, seesConnections }: AdmissionPlugin, { operation, kind }: AdmissionAttributes): boolean {
+  if (resources && !resources.includes(kind.plural)) return false;
+  return operation !== 'CONNECT' || seesConnections === true;
+}
 
 export function createAdmissionChain(plugins: readonly AdmissionPlugin[]): AdmissionChain<Core> {
   const mutating = plugins.filter((plugin) => plugin.admit);

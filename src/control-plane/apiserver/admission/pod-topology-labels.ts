@@ -8,6 +8,7 @@ const COPIED = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone'];
 export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',
   isOnByDefault: true,
+  resources: ['pods', 'bindings'],
   since: 'PodTopologyLabelsAdmission',
   async admit({ kind, operation, subresource, object }, core) {
     if (!object || operation !== 'CREATE' || kind.group !== '' || !['pods', 'bindings'].includes(kind.plural)) return;

@@ -66,6 +66,7 @@ async function admitPod(attributes: AdmissionAttributes, core: Core): Promise<vo
 export const priorityAdmission: AdmissionPlugin = {
   name: 'Priority',
   isOnByDefault: true,
+  resources: ['pods', 'priorityclasses'],
   async admit(attributes, core) {
     if (attributes.operation !== 'DELETE' && targetsResource(attributes, '', 'pods')) await admitPod(attributes, core);
   },

@@ -32,6 +32,7 @@ function setScheduling(pod: Pod, { scheduling }: RuntimeClass, attributes: Admis
 export const runtimeClassAdmission: AdmissionPlugin = {
   name: 'RuntimeClass',
   isOnByDefault: true,
+  resources: ['pods'],
   async admit(attributes, core) {
     const pod = attributes.object as Pod | undefined;
     const name = pod?.spec?.runtimeClassName;

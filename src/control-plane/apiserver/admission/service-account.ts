@@ -55,6 +55,7 @@ function mountToken(pod: Pod, core: Core): void {
 export const serviceAccountAdmission: AdmissionPlugin = {
   name: 'ServiceAccount',
   isOnByDefault: true,
+  resources: ['pods'],
   async admit(attributes, core) {
     if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const pod = attributes.object as Pod;

@@ -10,6 +10,7 @@ const finalizers: Readonly<Record<string, string>> = {
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   isOnByDefault: true,
+  resources: Object.keys(finalizers),
   async admit(attributes) {
     const finalizer = finalizers[attributes.kind.plural];
     if (finalizer === undefined || attributes.operation !== 'CREATE' || attributes.subresource || attributes.kind.ownSchema) return;

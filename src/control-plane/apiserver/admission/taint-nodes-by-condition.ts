@@ -7,6 +7,7 @@ const notReady = 'node.kubernetes.io/not-ready';
 export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   isOnByDefault: true,
+  resources: ['nodes'],
   async admit(attributes) {
     if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'nodes')) return;
     const node = attributes.object as Node;
