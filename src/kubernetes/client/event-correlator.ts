@@ -15,8 +15,6 @@ export type Correlation =
 /** Remembers the events of one process. */
 export interface EventCorrelator {
   correlate(event: Event): Correlation;
-  /** Records the stored Event's name and resource version, so that the next repeat can patch it. */
-  written(event: Event): void;
 }
 
 /** For this long after resuming from a snapshot, events that were already reported are dropped, because the process emits them again. */
@@ -37,7 +35,6 @@ interface Tally {
   readonly count: number;
   readonly firstTimestamp: Event['firstTimestamp'];
   readonly name: string;
-  readonly resourceVersion: string | undefined;
 }
 
 /** A run of similar events without a long gap between them, and its distinct messages. */
@@ -75,11 +72,11 @@ function extendedStreak(streak: Streak | undefined, { message }: Event, nowMs: n
 }
 
 function raisedTally(tally: Tally | undefined, { count = 1, firstTimestamp, metadata }: Event): Tally {
-  return tally ? { ...tally, count: tally.count + 1 } : { count, firstTimestamp, name: metadata.name, resourceVersion: undefined };
+  return tally ? { ...tally, count: tally.count + 1 } : { count, firstTimestamp, name: metadata.name };
 }
 
-function repeatOf(event: Event, { count, firstTimestamp, name, resourceVersion }: Tally): Correlation {
-  const metadata = { ...event.metadata, name, ...(resourceVersion && { resourceVersion }) };
+function repeatOf(event: Event, { count, firstTimestamp, name }: Tally): Correlation {
+  const metadata = { ...event.metadata, name };
   return {
     action: 'patch',
     event: { ...event, metadata, count, ...(firstTimestamp && { firstTimestamp }) },
@@ -111,11 +108,6 @@ export function eventCorrelator(clock: Clock, checkpoint?: Checkpoint): EventCor
       );
       if (!rateLimiter.maybeTake(nowMs)) return { action: 'drop' };
       return isRepeat ? repeatOf(event, tally) : { action: 'create', event };
-    },
-    written(event) {
-      const key = tallyKey(event);
-      const tally = tallies.get(key);
-      if (tally) tallies.set(key, { ...tally, name: event.metadata.name, resourceVersion: event.metadata.resourceVersion });
     },
   };
 }

@@ -57,6 +57,8 @@ function eventName(reference: ObjectReference, nowMs: number, serial: number): s
  */
 const NAME_OFFSET_MS = 0.5;
 
+const UNREAD = { ignoresResult: true };
+
 /** A recorder of core/v1 Events with aggregation, counting and the spam filter. */
 export function eventRecorder(options: EventRecorderOptions): EventRecorder {
   const { client, clock, component, host } = options;
@@ -68,17 +70,14 @@ export function eventRecorder(options: EventRecorderOptions): EventRecorder {
     const { event } = correlation;
     if (correlation.action === 'patch') {
       try {
-        correlator.written(
-          await client.patch(resources.events, event.metadata.name, event.metadata.namespace, 'strategic', correlation.patch),
-        );
+        await client.patch(resources.events, event.metadata.name, event.metadata.namespace, 'strategic', correlation.patch, UNREAD);
         return;
       } catch (error) {
         // If the Event has expired on the server, create it again with its count.
         if (!isNotFound(error)) throw error;
       }
     }
-    const { resourceVersion: _old, ...metadata } = event.metadata;
-    correlator.written(await client.create(resources.events, { ...event, metadata }));
+    await client.create(resources.events, event, UNREAD);
   };
   return {
     event(subject, type, reason, message) {
@@ -124,7 +123,7 @@ const MAX_SERIES = 4096;
 /** Writes an event to events.k8s.io/v1, or to core/v1 if the server doesn't serve that group (client-go's EventBroadcasterAdapter). */
 async function createSeriesEvent(client: RestClient, event: EventsV1Event): Promise<void> {
   try {
-    await client.create(resources.eventsV1, event);
+    await client.create(resources.eventsV1, event, UNREAD);
   } catch (error) {
     if (!isNotFound(error)) throw error;
     const { regarding, note, ...rest } = event;
@@ -136,7 +135,7 @@ async function createSeriesEvent(client: RestClient, event: EventsV1Event): Prom
       message: note,
       reportingComponent: reportingController,
     } as unknown as Event;
-    await client.create(resources.events, core);
+    await client.create(resources.events, core, UNREAD);
   }
 }
 
@@ -183,7 +182,7 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
         const patch = { series: { count, lastObservedTime: formatMicroTime(now) } };
         seriesByKey.set(key, { event: { ...repeated.event, ...patch }, lastMs: clock.monotonicMs() });
         const { name, namespace } = repeated.event.metadata;
-        return send(name, () => client.patch(resources.eventsV1, name, namespace, 'strategic', patch));
+        return send(name, () => client.patch(resources.eventsV1, name, namespace, 'strategic', patch, UNREAD));
       }
       const event: EventsV1Event = {
         apiVersion: 'events.k8s.io/v1',

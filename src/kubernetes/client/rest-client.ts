@@ -52,6 +52,7 @@ export interface RawRequest extends RetryOptions {
   /** Set to false to return a Retry-After response instead of retrying, as a proxy needs to. */
   readonly repeats?: boolean;
   readonly isTrimmed?: RequestOptions['isTrimmed'];
+  readonly ignoresResult?: RequestOptions['ignoresResult'];
 }
 
 export interface RequestOptions {
@@ -60,6 +61,8 @@ export interface RequestOptions {
   readonly traceparent?: string;
   /** Allows the returned objects to omit `managedFields`. */
   readonly isTrimmed?: boolean;
+  /** Leaves a successful response unparsed, so the request resolves with undefined. */
+  readonly ignoresResult?: boolean;
 }
 export interface ListOptions extends RequestOptions {
   readonly namespace?: string;
@@ -260,11 +263,12 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
  */
 const required = (name: string | undefined): string => name ?? '';
 const nameOf = (object: KubeObject): string => required(object.metadata.name);
-const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed }: RequestOptions = {}): RequestOptions => ({
+const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed, ignoresResult }: RequestOptions = {}): RequestOptions => ({
   signal,
   timeoutMs,
   traceparent,
   isTrimmed,
+  ignoresResult,
 });
 const listQuery = (options: ListOptions): Record<string, string | number | boolean | undefined> => ({
   labelSelector: options.labelSelector,
@@ -301,6 +305,7 @@ function jsonOf(wire: Transport, server: string): Json {
       throw error instanceof NetworkError ? requestErrorOf(error, request.method, server + request.path, server) : error;
     }
     if (response.status >= 400) throw statusErrorOf(response.status, text, request.method, request.path);
+    if (request.ignoresResult) return undefined as T;
     return (request.isTrimmed ? parseWithoutManagedFields(text) : parseJson(text)) as T;
   };
 }

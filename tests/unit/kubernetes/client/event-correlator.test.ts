@@ -15,11 +15,10 @@ it('a warning gets through after the normal events of its object are being dropp
   expect(correlator.correlate(eventOf('Warning', 'FailedCreate', 'too many pods')).action).toBe('create');
 });
 
-it('counts similar events in the Event that the tenth created, even if an earlier one is written late', () => {
+it('counts similar events in the Event that the tenth created', () => {
   const correlator = eventCorrelator(createManualClock());
   const created = (at: number) => eventOf('Normal', 'SuccessfulCreate', `pod ${at}`);
   for (let at = 1; at <= 10; at++) expect(correlator.correlate(created(at)).action).toBe('create');
-  correlator.written(created(1));
   expect(correlator.correlate(created(11))).toMatchObject({
     event: { metadata: { name: 'pod 10' } },
     patch: { count: 2, message: '(combined from similar events): pod 11' },
