@@ -87,22 +87,19 @@ const authorizeLease = (node: string, { namespace, name, verb, subresource }: At
 export function createNodeAuthorizer(caches: WatchCaches, release: Release): (attributes: Attributes) => Decision | undefined {
   const rules = inRelease(release, nodeRules);
   const podKind = kindByGroupKind('', 'Pod') as Kind | undefined;
-  const podsOf = (node: string): Pod[] =>
-    podKind
-      ? caches
-          .of(podKind)
-          .list({ nodeName: node })
-          .map((version) => version.trimmed as unknown as Pod)
-      : [];
+  const hasPod = (nodeName: string, matches: (pod: Pod) => boolean): boolean => {
+    const versions = podKind ? caches.of(podKind).list({ nodeName }) : [];
+    return versions.some((version) => matches(version.trimmed as Pod));
+  };
 
   const authorizeNamed = (node: string, attributes: Attributes): Decision => {
     const { verb, name, namespace, resource, subresource, labelSelector } = attributes;
     if (!readVerbs.includes(verb)) return deny(`can only get individual resources of this type`);
     if (subresource) return deny('cannot get subresource');
-    if (resource === 'configmaps' && verb === 'list' && labelSelector && podsOf(node).some((pod) => selectsImageOf(pod, labelSelector)))
+    if (resource === 'configmaps' && verb === 'list' && labelSelector && hasPod(node, (pod) => selectsImageOf(pod, labelSelector)))
       return allow;
     if (!name) return deny('can only list/watch with a single name');
-    const related = podsOf(node).some((pod) => pod.metadata.namespace === namespace && podReferences(pod, resource, name));
+    const related = hasPod(node, (pod) => pod.metadata.namespace === namespace && podReferences(pod, resource, name));
     return related ? allow : deny(`no relationship found between node '${node}' and this object`);
   };
   const authorizePod = (node: string, attributes: Attributes): Decision => {
@@ -115,12 +112,12 @@ export function createNodeAuthorizer(caches: WatchCaches, release: Release): (at
       return hasTerm(fieldSelector, 'spec.nodeName', node) ? allow : deny('can only list/watch pods with spec.nodeName field selector');
     }
     if (verb !== 'get') return deny('');
-    const isOwn = podsOf(node).some((pod) => pod.metadata.namespace === namespace && pod.metadata.name === name);
+    const isOwn = hasPod(node, (pod) => pod.metadata.namespace === namespace && pod.metadata.name === name);
     return isOwn ? allow : deny(`no relationship found between node '${node}' and this object`);
   };
   const authorizeToken = (node: string, { verb, namespace, name }: Attributes): Decision => {
     if (verb !== 'create') return deny('can only create tokens for individual service accounts');
-    const uses = podsOf(node).some((pod) => pod.metadata.namespace === namespace && (pod.spec?.serviceAccountName ?? 'default') === name);
+    const uses = hasPod(node, (pod) => pod.metadata.namespace === namespace && (pod.spec?.serviceAccountName ?? 'default') === name);
     return uses ? allow : deny(`no relationship found between node '${node}' and this object`);
   };
   return (attributes) => {

@@ -55,6 +55,14 @@ export function namespaceOfStored(text: string): string | undefined {
   return head ? (head[1] ?? '') : undefined;
 }
 
+/** Matches the end of a pod's spec as a binding leaves it. */
+const boundSpecEnd = /"nodeName":"([^"\\]+)"\},"status":\{/;
+
+/** Reads a pod's node ('' for none) without parsing the JSON. Returns undefined if the text has an unexpected layout. */
+export function nodeNameOfStored(text: string): string | undefined {
+  return text.includes('"nodeName"') ? boundSpecEnd.exec(text)?.[1] : '';
+}
+
 /** A fast path that splices resourceVersion into the result of `encodeStored`. Returns undefined if the object has to be encoded again. */
 export function splicedText(kind: Kind, text: string, modRevision: number): string | undefined {
   const head = kind.storedForm ? undefined : storedHead.exec(text)?.[0];

@@ -121,7 +121,7 @@ class Cache implements WatchCache {
   }
 
   private versionOf(kv: StoredValue): StoredVersion {
-    return new StoredVersion(this.kind, kv, this.watchers.size === 0 && isSeldomRead(this.kind), this.release);
+    return new StoredVersion(this.kind, kv, this.watchers.isByNodeOnly && isSeldomRead(this.kind), this.release);
   }
 
   private replace(values: readonly StoredValue[], revision: number): void {

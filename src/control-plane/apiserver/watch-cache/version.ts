@@ -6,7 +6,7 @@ import { dropFieldsOfOtherReleases, type Kind } from '#api';
 import { formatJson, type KubeObject, type ManagedFieldsEntry, parseJson, splitManagedFields, type WatchEventType } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Release } from '#releases';
-import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from '../store/codec.ts';
+import { decodeStored, namespaceOfStored, nodeNameOfStored, servedText, withResourceVersion } from '../store/codec.ts';
 
 /** An object at one revision. It's shared between requests, so it must not be changed. */
 export interface Version {
@@ -15,6 +15,8 @@ export interface Version {
   /** The object, possibly without `managedFields`. It's cheaper, so use it to select and look up pods. */
   readonly trimmed: Readonly<KubeObject>;
   readonly revision: number;
+  /** A pod's node, or '' if there is none. */
+  readonly nodeName: string;
   /** The size of its JSON, which is known without encoding it. */
   readonly bytes: number;
   json(): string;
@@ -22,19 +24,17 @@ export interface Version {
 
 export function versionOf(key: string, object: KubeObject, revision: number): Version {
   const json = formatJson(object);
-  return { key, object, trimmed: object, revision, bytes: json.length, json: () => json };
+  return { key, object, trimmed: object, revision, nodeName: nodeNameOf(object), bytes: json.length, json: () => json };
 }
 
 /** Returns a pod's `spec.nodeName`, or '' if there is none. The cache indexes pods by it. */
-export function nodeNameOf(object: Readonly<KubeObject> | undefined): string {
+function nodeNameOf(object: Readonly<KubeObject> | undefined): string {
   const spec = (object as { spec?: { nodeName?: unknown } } | undefined)?.spec;
   return typeof spec?.nodeName === 'string' ? spec.nodeName : '';
 }
 
-/**
- * Whether a kind's objects are decoded lazily. Events and Leases are, because they're written often and the server doesn't depend on them.
- */
-export const isSeldomRead = ({ kind }: Kind): boolean => kind === 'Event' || kind === 'Lease';
+/** Whether a kind's objects may be decoded lazily. These are written often, and a server without watchers reads few of them. */
+export const isSeldomRead = ({ kind, ownSchema }: Kind): boolean => kind === 'Event' || kind === 'Lease' || (kind === 'Pod' && !ownSchema);
 
 export type StoredValue = Pick<etcd.KeyValue, 'key' | 'value' | 'modRevision'>;
 
@@ -52,7 +52,10 @@ export class StoredVersion implements Version {
   /** Whether clients can be sent the stored JSON: it has been parsed, and has no fields that exist only in other Kubernetes releases. */
   private isServable = false;
 
-  /** Wraps an etcd value. Throws if it isn't a valid object. With `isLazy`, parsing is deferred if the namespace can be read without it. */
+  /**
+   * Wraps an etcd value. Throws if it isn't a valid object. With `isLazy`, parsing is deferred if the namespace and the node can be read
+   * without it.
+   */
   constructor(
     private readonly kind: Kind,
     kv: StoredValue,
@@ -63,7 +66,8 @@ export class StoredVersion implements Version {
     this.revision = kv.modRevision;
     this.text = kv.value;
     this.namespace = (isLazy ? namespaceOfStored(kv.value) : undefined) ?? this.trimmed.metadata.namespace ?? '';
-    this.nodeName = nodeNameOf(this.decoded);
+    const isUnparsedPod = !this.decoded && kind.kind === 'Pod';
+    this.nodeName = isUnparsedPod ? (nodeNameOfStored(kv.value) ?? nodeNameOf(this.trimmed)) : nodeNameOf(this.decoded);
   }
 
   get bytes(): number {
