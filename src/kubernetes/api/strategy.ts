@@ -34,7 +34,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.generation;
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
   // Keep an unprepared copy for the fallback's retries. Preparing isn't idempotent: each run adds a pod's matchLabelKeys to its selectors.
-  const original = context.release.keeps('olderValidation') ? deepCopy(object) : object;
+  const original = kind.strategy.prepareForCreate && context.release.keeps('olderValidation') ? deepCopy(object) : object;
   return checkWithLegacyFallback(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
 }
 

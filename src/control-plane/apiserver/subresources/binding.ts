@@ -17,7 +17,6 @@ import type { Release } from '#releases';
 import { uidConflict } from '../registry/update.ts';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { unstoredKind } from '../reviews/kinds.ts';
-import { draftOf } from '../store/codec.ts';
 import type { Stored, UpdateDecision } from '../store/object-store.ts';
 import { createdStatus, readPosted } from './posted.ts';
 
@@ -33,13 +32,15 @@ function checkBinding(binding: Binding): void {
   if (errors.length > 0) throw failure(500, '', formatFieldErrors(errors));
 }
 
-function bind(pod: Pod, binding: Binding, nowMs: number, release: Release): Pod {
+/** Returns the bound pod, which shares its unchanged parts with the stored one. */
+function bind(stored: Pod, binding: Binding, nowMs: number, release: Release): Pod {
+  const pod: Pod = { ...stored, metadata: { ...stored.metadata }, status: { ...stored.status } };
   const resource = { group: '', resource: 'pods/binding' };
   const { name } = pod.metadata;
   if (pod.metadata.deletionTimestamp) throw conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`);
   if (pod.spec?.nodeName) throw conflict(resource, name, `pod ${name} is already assigned to node "${pod.spec.nodeName}"`);
   if (pod.spec?.schedulingGates?.length) throw conflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`);
-  pod.spec = { ...pod.spec!, nodeName: binding.target!.name! };
+  pod.spec = Object.assign({}, stored.spec, { nodeName: binding.target!.name! });
   if (binding.metadata.annotations) pod.metadata.annotations = { ...pod.metadata.annotations, ...binding.metadata.annotations };
   if (binding.metadata.labels && release.has('PodTopologyLabelsAdmission'))
     pod.metadata.labels = { ...pod.metadata.labels, ...binding.metadata.labels };
@@ -50,7 +51,7 @@ function bind(pod: Pod, binding: Binding, nowMs: number, release: Release): Pod 
     condition as { type: string; status: string },
     formatTime(nowMs),
   );
-  pod.status = { ...pod.status, conditions } as NonNullable<Pod['status']>;
+  Object.assign(pod.status!, { conditions });
   return pod;
 }
 
@@ -70,7 +71,7 @@ export async function serveBinding(core: Core, exchange: Exchange, resource: Kin
     // The binding must not apply to a recreated pod with the same name.
     if (uid && uid !== current.object.metadata.uid) throw uidConflict(kind, podName, key, uid, current.object.metadata.uid);
     if (resourceVersion && resourceVersion !== String(current.modRevision)) throw conflict({ group: '', resource: 'pods' }, podName);
-    const pod = bind(draftOf(current.object) as Pod, binding, exchange.nowMs, core.config.release);
+    const pod = bind(current.object as Pod, binding, exchange.nowMs, core.config.release);
     if (!context.dryRun) exchange.wrote?.({ ...binding, metadata: { name: podName, uid: pod.metadata.uid! } });
     return context.dryRun ? { keep: true } : { put: pod };
   };

@@ -1,6 +1,16 @@
 /** Creates, deletes and adopts pods for the workload controllers. */
 import type { Pod, PodTemplateSpec } from '#api';
-import { controllerOf, deepEqual, isNotFound, newControllerRef, objectKey, parseTime, type KubeObject, type Selector } from '#apimachinery';
+import {
+  controllerOf,
+  deepCopy,
+  deepEqual,
+  isNotFound,
+  newControllerRef,
+  objectKey,
+  parseTime,
+  type KubeObject,
+  type Selector,
+} from '#apimachinery';
 import { resources, type EventRecorder, type Informer, type RestClient, type Watch } from '#client';
 import { isPodTerminal } from '#rules';
 import { errorMessage } from '#stdlib';
@@ -25,7 +35,7 @@ export function podFromTemplate(template: PodTemplateSpec, owner: KubeObject): P
       ...(finalizers && { finalizers: [...finalizers] }),
       ownerReferences: [newControllerRef(owner)],
     },
-    spec: structuredClone(template.spec!),
+    spec: deepCopy(template.spec!),
   };
 }
 

@@ -118,13 +118,15 @@ function keepObservedGenerations({ status }: Pod, old: Pod): void {
   }
 }
 
-const statusRules = statusSubresource<Pod>('Pod', validateStatus, ['ownerReferences']);
+const statusRules = statusSubresource<Pod>('Pod', validateStatus);
 const podStatus: Subresource<Pod> = {
   ...statusRules,
   strategy: {
     ...statusRules.strategy,
-    prepareForUpdate(pod, old, context) {
-      statusRules.strategy!.prepareForUpdate(pod, old, context);
+    prepareForUpdate(pod, old) {
+      // Nothing changes the spec after this, so it isn't copied. That also makes the later comparisons with the stored pod trivial.
+      pod.spec = old.spec;
+      keepOld(pod.metadata, old.metadata, 'ownerReferences');
       if (old.status?.qosClass) (pod.status ??= {}).qosClass ??= old.status.qosClass;
       keepObservedGenerations(pod, old);
     },
