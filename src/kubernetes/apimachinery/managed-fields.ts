@@ -115,8 +115,7 @@ function newEntry({ manager, apiVersion, subresource }: FieldWrite, operation: '
 }
 
 function withoutManagedFields(object: KubeObject): KubeObject {
-  const { managedFields, ...metadata } = object.metadata;
-  return { ...object, metadata };
+  return object.metadata.managedFields ? { ...object, metadata: { ...object.metadata, managedFields: undefined } } : object;
 }
 
 /** Removes the added, modified and deleted fields from every other manager's set. */

@@ -17,8 +17,9 @@ type Path = readonly string[];
 /** Returns a list item's path element, built from its keys (including defaults) or, in a set, from its value. */
 export function elementOf(item: unknown, schema: FieldSchema): string {
   if (schema.listType === 'set') return `v:${formatJson(item)}`;
+  const { mapKeys } = schema;
   const keys: JsonObject = {};
-  for (const name of [...schema.mapKeys].sort()) {
+  for (const name of mapKeys.length > 1 ? mapKeys.toSorted() : mapKeys) {
     const value = isObject(item) ? item[name] : undefined;
     const found = value === undefined ? schema.items?.field(name)?.defaultValue : value;
     if (found !== undefined) keys[name] = found;
@@ -98,12 +99,19 @@ function compareAt(before: unknown, after: unknown, schema: FieldSchema, path: s
   else compareFields(had ? (before as JsonObject) : {}, has ? (after as JsonObject) : {}, schema, path, out);
 }
 
+function itemsOf(list: unknown, schema: FieldSchema): Map<string, unknown> {
+  const items = new Map<string, unknown>();
+  if (Array.isArray(list)) for (const item of list) items.set(elementOf(item, schema), item);
+  return items;
+}
+
 function compareItems(before: unknown, after: unknown, schema: FieldSchema, path: string[], out: Comparison): void {
-  const mine = childrenOf(before, schema);
-  const theirs = childrenOf(after, schema);
-  for (const element of new Set([...(mine?.keys() ?? []), ...(theirs?.keys() ?? [])])) {
+  const mine = itemsOf(before, schema);
+  const theirs = itemsOf(after, schema);
+  for (const element of theirs.keys()) if (!mine.has(element)) mine.set(element, undefined);
+  for (const [element, item] of mine) {
     path.push(element);
-    compareAt(mine?.get(element)?.value, theirs?.get(element)?.value, schema.items ?? untypedSchema, path, out);
+    compareAt(item, theirs.get(element), schema.items ?? untypedSchema, path, out);
     path.pop();
   }
 }

@@ -121,13 +121,15 @@ export const isValidPercent = format(
 );
 
 const KEY_SYNTAX = /^(?:(?<prefix>[^/]*)\/)?(?<name>[^/]*)$/;
+const isNamePart = format(notEmpty, atMost(63), namePartRule);
 const KEY_PARTS = Object.entries({
   prefix: (text: string) => (text ? isDns1123Subdomain : format(notEmpty))(text),
-  name: format(notEmpty, atMost(63), namePartRule),
+  name: isNamePart,
 });
 
 /** Checks a key such as `app` or `example.com/tier`, as labels, annotations and resources have. */
 export function isQualifiedName(text: string): string[] {
+  if (!text.includes('/') && isNamePart(text).length === 0) return [];
   const found = KEY_SYNTAX.exec(text)?.groups;
   if (!found) return [`a qualified name ${namePartRule(text)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
   const messages: string[] = [];
