@@ -31,8 +31,9 @@ function addTo(sum: Resources, more: Resources): void {
   for (const name in more) sum[name] = (sum[name] ?? 0) + more[name]!;
 }
 
-function withDefaultRequests(container: Container): Container {
-  return { ...container, resources: { requests: { ...DEFAULT_REQUESTS, ...container.resources?.requests } } };
+/** Returns the fields of a container that count toward its pod's requests, with the default requests filled in. */
+function withDefaultRequests({ name, restartPolicy, resources }: Container): Container {
+  return { name, restartPolicy, resources: { requests: { ...DEFAULT_REQUESTS, ...resources?.requests } } };
 }
 
 /** Returns a pod's total requests. With `nonZero`, a container that doesn't request CPU or memory counts with the default. */
@@ -40,7 +41,7 @@ export function podRequests({ spec }: Pod, nonZero = false): Resources {
   if (!spec || !nonZero) return resourcesOf(podTotals(spec, 'requests'));
   const containers = (spec.containers ?? []).map(withDefaultRequests);
   const initContainers = spec.initContainers?.map(withDefaultRequests);
-  return resourcesOf(podTotals({ ...spec, containers, initContainers }, 'requests'));
+  return resourcesOf(podTotals({ containers, initContainers, resources: spec.resources, overhead: spec.overhead }, 'requests'));
 }
 
 export const hasPodAffinity = ({ spec }: Pod): boolean => Boolean(spec?.affinity?.podAffinity ?? spec?.affinity?.podAntiAffinity);

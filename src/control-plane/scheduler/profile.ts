@@ -51,7 +51,7 @@ export interface Profile {
   bind(state: CycleState, pod: Pod, nodeName: string): Promise<PluginStatus | undefined>;
 }
 
-const named = (plugin: Plugin, status: PluginStatus): PluginStatus => ({ ...status, plugin: plugin.name });
+const named = (plugin: Plugin, status: PluginStatus): PluginStatus => Object.assign({}, status, { plugin: plugin.name });
 
 function filterNode(filters: readonly Plugin[], state: CycleState, pod: Pod, node: NodeInfo): PluginStatus | undefined {
   for (const plugin of filters) {

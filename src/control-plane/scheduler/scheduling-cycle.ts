@@ -205,7 +205,7 @@ export async function scheduleOne(scheduler: SchedulerState, queued: QueuedPod):
     span.end({ 'scheduler.decision': JSON.stringify(recordOf(decision, profile, pod, cache.nodes())) });
     if (decision.nodeName === undefined) return await unschedulablePod(scheduler, state, current, decision);
     const node = cache.nodes().find(({ name }) => name === decision.nodeName)!.node;
-    const assumed: Pod = { ...pod, spec: { ...pod.spec!, nodeName: decision.nodeName } };
+    const assumed: Pod = { ...pod, spec: Object.assign({}, pod.spec, { nodeName: decision.nodeName }) };
     cache.assume(assumed, decision.nodeName);
     scheduler.nominator.forget(pod);
     const refused = profile.reserve(state, pod, decision.nodeName) ?? profile.permit(state, pod, decision.nodeName);

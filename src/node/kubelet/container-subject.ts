@@ -13,5 +13,5 @@ export function containerSubject(pod: Pod, container: Pick<Container, 'name'>): 
     : pod.spec?.ephemeralContainers?.some(isNamed)
       ? 'ephemeralContainers'
       : 'containers';
-  return { reference: { ...referenceOf(pod), fieldPath: `spec.${field}{${container.name}}` } };
+  return { reference: Object.assign(referenceOf(pod), { fieldPath: `spec.${field}{${container.name}}` }) };
 }

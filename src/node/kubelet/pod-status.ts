@@ -221,11 +221,16 @@ function conditionsOf(
           }
         : { type: 'Initialized', status: 'True' };
   const notReady = (): Draft | undefined => {
-    if (phase === 'Succeeded') return { type: '', status: 'False', reason: 'PodCompleted' };
-    if (phase === 'Failed') return { type: '', status: 'False', reason: 'PodFailed' };
+    if (phase === 'Succeeded') return { type: 'ContainersReady', status: 'False', reason: 'PodCompleted' };
+    if (phase === 'Failed') return { type: 'ContainersReady', status: 'False', reason: 'PodFailed' };
     const names = [...sidecarUnready, ...unready].map((status) => status.name);
     return names.length
-      ? { type: '', status: 'False', reason: 'ContainersNotReady', message: `containers with unready status: ${nameList(names)}` }
+      ? {
+          type: 'ContainersReady',
+          status: 'False',
+          reason: 'ContainersNotReady',
+          message: `containers with unready status: ${nameList(names)}`,
+        }
       : undefined;
   };
   const gates = (pod.spec?.readinessGates ?? []).flatMap(({ conditionType }) => {
@@ -233,7 +238,7 @@ function conditionsOf(
     if (!found) return [`corresponding condition of pod readiness gate "${conditionType}" does not exist.`];
     return found.status === 'True' ? [] : [`the status of pod readiness gate "${conditionType}" is not "True", but ${found.status}`];
   });
-  const containersReady: Draft = { ...(notReady() ?? { status: 'True' }), type: 'ContainersReady' };
+  const containersReady: Draft = notReady() ?? { type: 'ContainersReady', status: 'True' };
   let ready: Draft = { ...containersReady, type: 'Ready' };
   if (ready.status === 'True' && gates.length) {
     ready = {

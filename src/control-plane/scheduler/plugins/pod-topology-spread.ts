@@ -74,8 +74,9 @@ function defaultConstraints(pod: Pod, handle: Handle): Constraint[] {
     matchLabels: { ...labels, ...selector?.matchLabels },
     matchExpressions: selector?.matchExpressions ?? [],
   });
-  return DEFAULT_CONSTRAINTS.map((constraint) => ({
-    ...constraint,
+  return DEFAULT_CONSTRAINTS.map(({ maxSkew, key }) => ({
+    maxSkew,
+    key,
     selector: merged,
     minDomains: 1,
     honorAffinity: true,
@@ -180,9 +181,9 @@ export function podTopologySpread(handle: Handle): Plugin {
       // With explicit constraints, a node that lacks one of their topology labels scores 0.
       const scored = hasOwn ? feasible.filter(hasAll) : feasible;
       const counted = constraints.map((constraint) => {
-        const over = countOver(matching, constraint, pod, hasOwn ? nodes.filter(hasAll) : nodes);
+        const { counts, countOn } = countOver(matching, constraint, pod, hasOwn ? nodes.filter(hasAll) : nodes);
         const domains = new Set(scored.flatMap(({ node }) => node.metadata.labels?.[constraint.key] ?? []));
-        return { ...over, domains: constraint.key === HOSTNAME ? scored.length : domains.size };
+        return { constraint, counts, countOn, domains: constraint.key === HOSTNAME ? scored.length : domains.size };
       });
       state.set(`${NAME}/score`, { counted, ignored: new Set(feasible.filter((node) => hasOwn && !hasAll(node)).map(({ name }) => name)) });
       return undefined;
