@@ -35,3 +35,16 @@ it("records each plugin's own changes, and the plugin that ran last", async () =
   await chain.validate(attributes, core);
   expect(core.trace.decision.plugin).toBe('Check');
 });
+
+it('calls a plugin only for its resources', async () => {
+  const called: string[] = [];
+  const pluginFor = (name: string): AdmissionPlugin => ({
+    name,
+    isOnByDefault: true,
+    resources: [name],
+    validate: async () => void called.push(name),
+  });
+  const { core } = await labWithObjects();
+  await createAdmissionChain([pluginFor('nodes'), pluginFor('pods')]).validate(attributesOf({ object: pod() }), core);
+  expect(called).toEqual(['pods']);
+});

@@ -67,3 +67,15 @@ it("parses a pod's managed fields only for the whole object", () => {
   stored.shrink();
   expect(JSON.stringify(stored.object)).toBe(json);
 });
+
+it.each([
+  ['no node', { containers: [] }, ''],
+  ['a bound pod', { containers: [], nodeName: 'worker-1' }, 'worker-1'],
+  ['a node that is not the last field', { nodeName: 'worker-1', containers: [] }, 'worker-1'],
+  ['a selector with the same key', { nodeSelector: { nodeName: 'other' } }, ''],
+])('finds the node of a pod that is decoded late: %s', (_, spec, nodeName) => {
+  const pods = kindOf('v1', 'Pod')!;
+  const value = encodeStored(pods, { kind: 'Pod', apiVersion: 'v1', metadata, spec, status: {} } as KubeObject);
+  const stored = new StoredVersion(pods, { key: 'k', value, modRevision: 7 }, true, releaseNamed(CURRENT));
+  expect([stored.namespace, stored.nodeName]).toEqual(['n', nodeName]);
+});

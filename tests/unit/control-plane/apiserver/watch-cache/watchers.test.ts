@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createWatcherIndex, type WatchScope } from '../../../../../src/control-plane/apiserver/watch-cache/watchers.ts';
 import { podVersion } from './fixtures.ts';
 
@@ -36,4 +36,17 @@ it('tells the remaining watchers about the end', () => {
   index.remove(gone);
   index.endAll();
   expect([index.size, gone.calls, left.calls]).toEqual([1, [], ['end']]);
+});
+
+it("doesn't decode a pod for the watchers of other nodes", () => {
+  const index = createWatcherIndex();
+  const all = watcherOf({});
+  index.add(watcherOf({ nodeName: 'm' }));
+  index.add(all);
+  expect(index.isByNodeOnly).toBe(false);
+  index.remove(all);
+  const after = podVersion('x/a', 'n');
+  const decoding = vi.spyOn(after, 'trimmed', 'get');
+  index.dispatch({ revision: 1, before: undefined, after });
+  expect([index.isByNodeOnly, decoding.mock.calls]).toEqual([true, []]);
 });
