@@ -29,6 +29,8 @@ export interface FieldSchema {
   readonly isRequired: boolean;
   /** Declared fields of a struct; empty for anything else. */
   readonly fields: ReadonlyMap<string, FieldSchema>;
+  /** The fields that are required or have a default, if the schema keeps that list. */
+  readonly presetFields?: readonly string[];
   /** Scalars: the expected type, such as 'string', 'int64', 'boolean', 'quantity' or 'int-or-string'. */
   readonly scalar: string;
 }

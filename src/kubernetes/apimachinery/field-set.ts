@@ -33,6 +33,7 @@ export function insertPath(set: FieldSet, elements: readonly string[]): void {
 }
 
 export function unionOf(a: FieldSet, b: FieldSet): FieldSet {
+  if (isEmptySet(b)) return a;
   const result: FieldSet = { isMember: a.isMember || b.isMember, children: new Map(a.children) };
   for (const [element, child] of b.children) {
     const mine = a.children.get(element);
@@ -52,6 +53,7 @@ export function intersectionOf(a: FieldSet, b: FieldSet): FieldSet {
 /** Returns the paths of `a` that are neither in `b` nor below a path in `b`. */
 export function recursiveDifferenceOf(a: FieldSet, b: FieldSet): FieldSet {
   if (b.isMember) return emptySet();
+  if (b.children.size === 0) return a;
   const result: FieldSet = { isMember: a.isMember, children: new Map() };
   for (const [element, child] of a.children) {
     const theirs = b.children.get(element);

@@ -157,9 +157,9 @@ export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, 
   const comparison = compareTyped(before, withoutManagedFields(updated), schema);
   const written = unionOf(comparison.added, comparison.modified);
   const ignored = ignoredSet(write);
-  const lost = recursiveDifferenceOf(unionOf(written, comparison.removed), ignored);
   const touched = recursiveDifferenceOf(differenceOf(written, systemOwned), ignored);
   const known = isReset ? [] : [...(live?.metadata.managedFields ?? [])];
+  const lost = known.length > 0 ? recursiveDifferenceOf(unionOf(written, comparison.removed), ignored) : touched;
   let mine: ManagedFieldsEntry | undefined;
   if (!isEmptySet(touched)) {
     mine = known.find((entry) => isEntryOf(entry, write, 'Update'));

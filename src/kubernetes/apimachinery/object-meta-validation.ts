@@ -30,7 +30,7 @@ type Owner = NonNullable<ObjectMeta['ownerReferences']>[number];
 type NameFormat = (name: string, isPrefix: boolean) => string[];
 
 function flatten(nestedErrors: NestedErrors, errors: FieldError[] = []): FieldError[] {
-  if (Array.isArray(nestedErrors)) for (const inner of nestedErrors) flatten(inner, errors);
+  if (Array.isArray(nestedErrors)) for (let at = 0; at < nestedErrors.length; at++) flatten(nestedErrors[at], errors);
   else if (nestedErrors) errors.push(nestedErrors);
   return errors;
 }
@@ -47,7 +47,8 @@ export const validateLabels = (labels: Pairs | undefined, at: FieldPath): FieldE
   );
 
 export function validateAnnotations(annotations: Pairs | undefined, at: FieldPath): FieldError[] {
-  const pairs = Object.entries(annotations ?? {});
+  if (!annotations) return [];
+  const pairs = Object.entries(annotations);
   const bytes = pairs.reduce((sum, [key, value]) => sum + utf8Length(key) + utf8Length(value), 0);
   return flatten([
     pairs.map(([key]) => malformed(key, at, (text) => isQualifiedName(text.toLowerCase()))),

@@ -199,7 +199,8 @@ export function zeroValue(schema: FieldSchema): unknown {
   if (schema.type === 'list') return [];
   if (schema.type !== 'struct') return deepCopy(schema.defaultValue);
   const zero: JsonObject = {};
-  for (const [name, field] of schema.fields) {
+  for (const name of schema.presetFields ?? schema.fields.keys()) {
+    const field = schema.fields.get(name)!;
     if (field.type === 'struct' && field.defaultValue !== undefined) zero[name] = zeroValue(field);
     else if (field.type === 'list' && field.isRequired) zero[name] = [];
     else if (field.isRequired && field.type === 'scalar' && field.defaultValue !== undefined) zero[name] = field.defaultValue;
