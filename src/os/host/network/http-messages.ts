@@ -69,8 +69,7 @@ export type HttpHandler = (request: IncomingRequest) => Promise<HttpAnswer>;
 
 /** First value of a header, by lower-case name. */
 export function header(headers: HeaderPairs, name: string): string | undefined {
-  for (const [key, value] of headers) if (key === name) return value;
-  return undefined;
+  return headers.find((pair) => pair[0] === name)?.[1];
 }
 
 /** Returns a header name as HTTP/1.1 servers usually spell it. A name that already has capitals keeps its spelling. */
