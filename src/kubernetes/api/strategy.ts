@@ -88,7 +88,9 @@ function checkUpdate<T extends KubeObject>(
   for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) restoreField(metadata, oldMetadata, key);
   if (oldMetadata.generateName && !metadata.generateName) metadata.generateName = oldMetadata.generateName;
   const { strategy } = subresource ?? {};
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, old);
+  // A pod's status update gets the stored spec back, so only its status needs checking.
+  const gated = kind.kind === 'Pod' && subresource?.name === 'status' ? { ...object, spec: undefined } : object;
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old);
   if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
