@@ -11,7 +11,8 @@ const REVIEW_GROUPS: readonly string[] = ['authentication.k8s.io', 'authorizatio
 
 async function objectsOf<T>(core: Core, kindName: string): Promise<T[]> {
   const cache = core.caches.of(kindByGroupKind(GROUP, kindName)!);
-  await cache.start();
+  if (!cache.isSynced) await cache.start();
+  if (cache.size === 0) return [];
   return cache.list().map(({ object }) => object as T);
 }
 

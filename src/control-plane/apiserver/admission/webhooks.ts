@@ -9,7 +9,8 @@ const GROUP = 'admissionregistration.k8s.io';
 /** Returns the webhooks, ordered by configuration name. */
 async function webhooksOf(core: Core, kindName: string): Promise<MutatingWebhook[]> {
   const cache = core.caches.of(kindByGroupKind(GROUP, kindName)!);
-  await cache.start();
+  if (!cache.isSynced) await cache.start();
+  if (cache.size === 0) return [];
   return cache.list().flatMap(({ object }) => (object as MutatingWebhookConfiguration).webhooks ?? []);
 }
 

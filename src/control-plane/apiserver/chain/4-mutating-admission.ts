@@ -10,7 +10,8 @@ import { staged } from '../trace.ts';
 /** Runs the mutating plugins, which modify the object in place, and returns the attributes for stage 6. Throws the first rejection. */
 export async function admitMutating(core: Core, request: AdmissionRequest, context: WriteContext): Promise<AdmissionAttributes> {
   const { user, dryRun, options, nowMs, warnings } = context;
-  const attributes = { user, dryRun, options, nowMs, warnings, ...request };
+  const { operation, kind, subresource, objectKind, namespace, name, object, old } = request;
+  const attributes = { operation, kind, subresource, objectKind, namespace, name, object, old, user, dryRun, options, nowMs, warnings };
   await staged(core.trace, 'mutating admission', () => core.admission.admit(attributes, core));
   return attributes;
 }

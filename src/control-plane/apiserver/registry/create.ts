@@ -2,6 +2,7 @@
 import { storageKey, type Kind } from '#api';
 import { alreadyExists, badRequest, failure, generateNameConflict, type KubeObject } from '#apimachinery';
 import { loadRegexps } from '#stdlib';
+import type { AdmissionRequest } from '../admission/chain.ts';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 import { waitForBoundRole } from '../authorization/escalation.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
@@ -73,8 +74,16 @@ export async function admitAndCreate(
   object: KubeObject,
   context: WriteContext,
 ): Promise<KubeObject> {
-  const target = { kind, subresource: '', namespace: kind.scope === 'Namespaced' ? namespace : '', name: object.metadata.name ?? '' };
-  const attributes = await admitMutating(core, { operation: 'CREATE', ...target, object, old: undefined }, context);
+  const request: AdmissionRequest = {
+    operation: 'CREATE',
+    kind,
+    subresource: '',
+    namespace: kind.scope === 'Namespaced' ? namespace : '',
+    name: object.metadata.name ?? '',
+    object,
+    old: undefined,
+  };
+  const attributes = await admitMutating(core, request, context);
   const isGenerated = !object.metadata.name && Boolean(object.metadata.generateName);
   for (let attempt = 1; ; attempt++) {
     const candidate = isGenerated ? draftOf(object) : object;
