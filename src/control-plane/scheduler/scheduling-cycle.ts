@@ -15,7 +15,7 @@ import type { NodeScore, Profile } from './profile.ts';
 import type { SchedulingQueue } from './queue.ts';
 import type { decisions } from '#contracts';
 import type { Release } from '#releases';
-import { podRequests, type NodeInfo } from './node-info.ts';
+import { podSums, type NodeInfo } from './node-info.ts';
 import { seenNodes } from './seen-nodes.ts';
 
 export interface SchedulerState {
@@ -72,7 +72,8 @@ function decide(profile: Profile, state: CycleState, pod: Pod, nodes: ReturnType
 }
 
 function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: readonly NodeInfo[]): decisions.Scheduling {
-  const requests = Object.entries(podRequests(pod));
+  const sums = podSums(pod);
+  const requests = Object.entries(sums.requested);
   const rejected = nodes.flatMap(({ name, requested, allocatable }) => {
     const { plugin = '', reasons } = decision.rejected.get(name) ?? {};
     const shortages = requests
@@ -84,7 +85,7 @@ function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: rea
     decision.nodeName === undefined
       ? !decision.preFilterMessage && { filters }
       : { node: decision.nodeName, scores: decision.scores, filters };
-  return { ...outcome, ...seenNodes(pod, nodes), rejected: Object.fromEntries(rejected) };
+  return { ...outcome, ...seenNodes(pod, sums, nodes), rejected: Object.fromEntries(rejected) };
 }
 
 /** Patches the pod's PodScheduled condition and nominated node, unless they're unchanged. */

@@ -4,7 +4,7 @@
  */
 import type { Pod } from '#api';
 import type { decisions } from '#contracts';
-import { podSums, type NodeInfo, type Resources } from './node-info.ts';
+import type { NodeInfo, PodSums, Resources } from './node-info.ts';
 
 const amountsOf = ({ cpu = 0, memory = 0 }: Resources, more: Resources = {}): [number, number] => [
   cpu + (more['cpu'] ?? 0),
@@ -17,14 +17,13 @@ const fieldsNamed = (name: string, value: unknown): string[] =>
     key === name && typeof inner === 'string' ? inner : fieldsNamed(name, inner),
   );
 
-export function seenNodes(pod: Pod, nodes: readonly NodeInfo[]): Pick<decisions.Scheduling, 'wanted' | 'nodes'> {
+export function seenNodes(pod: Pod, sums: PodSums, nodes: readonly NodeInfo[]): Pick<decisions.Scheduling, 'wanted' | 'nodes'> {
   const { nodeSelector, affinity, topologySpreadConstraints } = pod.spec ?? {};
   const keys = [
     ...Object.keys(nodeSelector ?? {}),
     ...fieldsNamed('key', affinity?.nodeAffinity),
     ...fieldsNamed('topologyKey', [affinity, topologySpreadConstraints]),
   ];
-  const sums = podSums(pod);
   const describe = ({ node, allocatable, requested, nonZeroRequested }: NodeInfo): decisions.NodeSnapshot => ({
     taints: node.spec?.taints,
     labels: Object.fromEntries(keys.map((key) => [key, node.metadata.labels?.[key]])),

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { podSums } from '../../../../src/control-plane/scheduler/node-info.ts';
 import { seenNodes } from '../../../../src/control-plane/scheduler/seen-nodes.ts';
 import { nodeOf } from '../../kubernetes/client/fake-api.ts';
 import { spread } from './plugins/fixtures.ts';
@@ -10,7 +11,7 @@ it("records a node's resources, and only the labels that the pod refers to", () 
   };
   const given = pod({ ...requests('1', '1Ki'), ...spread('DoNotSchedule'), nodeSelector: { disk: 'ssd' }, affinity: { nodeAffinity } });
   const node = info(nodeOf('a', {}, { disk: 'hdd', gpu: 'yes', zone: '1', rack: '7' }), pod(requests('500m', '2Ki')));
-  expect(seenNodes(given, [node])).toStrictEqual({
+  expect(seenNodes(given, podSums(given), [node])).toStrictEqual({
     wanted: [1000, 1024],
     nodes: {
       a: {
