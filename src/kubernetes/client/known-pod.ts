@@ -14,25 +14,35 @@ const withoutSidecars = ({ initContainers, containers }: Spec): Container[] => [
   ...containers,
 ];
 
-/** Each entry has a feature gate, its field, and a function that lists the objects that can have the field. */
-const GATED_FIELDS: readonly (readonly [Change, string, (spec: Spec) => readonly object[]])[] = [
-  ['PodLevelResources', 'resources', (spec) => [spec]],
-  ['DynamicResourceAllocation', 'resourceClaims', (spec) => [spec]],
-  ['HostnameOverride', 'hostnameOverride', (spec) => [spec]],
-  ['ImageVolume', 'image', ({ volumes }) => volumes ?? []],
-  ['ContainerRestartRules', 'restartPolicy', withoutSidecars],
-  ['ContainerRestartRules', 'restartPolicyRules', allContainers],
-  ['EnvFiles', 'fileKeyRef', (spec) => allContainers(spec).flatMap(({ env }) => env?.flatMap(({ valueFrom }) => valueFrom ?? []) ?? [])],
+interface GatedField {
+  readonly gate: Change;
+  readonly field: string;
+  /** Lists the objects that can have the field. */
+  holders(spec: Spec): readonly object[];
+}
+
+const GATED_FIELDS: readonly GatedField[] = [
+  { gate: 'PodLevelResources', field: 'resources', holders: (spec) => [spec] },
+  { gate: 'DynamicResourceAllocation', field: 'resourceClaims', holders: (spec) => [spec] },
+  { gate: 'HostnameOverride', field: 'hostnameOverride', holders: (spec) => [spec] },
+  { gate: 'ImageVolume', field: 'image', holders: ({ volumes }) => volumes ?? [] },
+  { gate: 'ContainerRestartRules', field: 'restartPolicy', holders: withoutSidecars },
+  { gate: 'ContainerRestartRules', field: 'restartPolicyRules', holders: allContainers },
+  {
+    gate: 'EnvFiles',
+    field: 'fileKeyRef',
+    holders: (spec) => allContainers(spec).flatMap(({ env }) => env?.flatMap(({ valueFrom }) => valueFrom ?? []) ?? []),
+  },
 ];
 
 /** Returns the pod without the fields whose gates are off in a component's release. Most pods have none, and aren't copied. */
 export function podKnownTo(release: Release, pod: Pod): Pod {
   const unknown = GATED_FIELDS.filter(
-    ([gate, field, holders]) => pod.spec && !release.has(gate) && holders(pod.spec).some((holder) => Object.hasOwn(holder, field)),
+    ({ gate, field, holders }) => pod.spec && !release.has(gate) && holders(pod.spec).some((holder) => Object.hasOwn(holder, field)),
   );
   if (unknown.length === 0) return pod;
   const spec = structuredClone(pod.spec!);
-  for (const [, field, holders] of unknown) for (const holder of holders(spec)) Reflect.deleteProperty(holder, field);
+  for (const { field, holders } of unknown) for (const holder of holders(spec)) Reflect.deleteProperty(holder, field);
   return { ...pod, spec };
 }
 
