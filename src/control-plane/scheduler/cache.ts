@@ -6,7 +6,7 @@ import type { Node, Pod } from '#api';
 import { objectKey } from '#apimachinery';
 import { isPodTerminal } from '#rules';
 import { podKey } from './nominator.ts';
-import { nodeInfoOf, podSums, type NodeInfo, type PodSums } from './node-info.ts';
+import { nodeInfoOf, podSums, withPod, type NodeInfo, type PodSums } from './node-info.ts';
 
 /** The cache's interface. Informer handlers and the scheduling cycle both write to it. */
 export interface SchedulerCache {
@@ -82,7 +82,10 @@ export function schedulerCache(): SchedulerCache {
       const key = podKey(pod);
       if (nodeOfPod.has(key)) throw new Error(`pod ${pod.metadata.uid ?? ''}(${objectKey(pod)}) is in the cache, so can't be assumed`);
       assumed.add(key);
+      const info = infos.get(nodeName);
       put(pod, nodeName);
+      // The next cycle follows at once, so don't make it sum all of the node's pods again.
+      if (info) infos.set(nodeName, withPod(info, pod, sumsOf(pod)));
     },
     forget(pod) {
       if (assumed.delete(podKey(pod))) remove(podKey(pod));

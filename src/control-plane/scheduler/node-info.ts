@@ -56,6 +56,16 @@ export function podSums(pod: Pod): PodSums {
   return { requested: podRequests(pod), nonZeroRequested: podRequests(pod, true) };
 }
 
+/** Returns a node's NodeInfo with one more pod. */
+export function withPod(info: NodeInfo, pod: Pod, sums: PodSums): NodeInfo {
+  const requested = { ...info.requested };
+  const nonZeroRequested = { ...info.nonZeroRequested };
+  addTo(requested, sums.requested);
+  addTo(nonZeroRequested, sums.nonZeroRequested);
+  const podsWithAffinity = hasPodAffinity(pod) ? [...info.podsWithAffinity, pod] : info.podsWithAffinity;
+  return { ...info, pods: [...info.pods, pod], podsWithAffinity, requested, nonZeroRequested };
+}
+
 /** Builds a node's NodeInfo. Pass `sumsOf` to reuse cached pod requests. */
 export function nodeInfoOf(node: Node, pods: readonly Pod[], sumsOf: (pod: Pod) => PodSums = podSums): NodeInfo {
   const requested: Resources = {};

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { podRequests } from '../../../../src/control-plane/scheduler/node-info.ts';
+import type { Node } from '#api';
+import { nodeInfoOf, podRequests, podSums, withPod } from '../../../../src/control-plane/scheduler/node-info.ts';
 import { nodeOf } from '../../kubernetes/client/fake-api.ts';
 import { info, pod, requests } from './world.ts';
 
@@ -29,4 +30,13 @@ it('tolerates a pod without containers, which can be written straight to etcd', 
 it("counts default requests only in a node's totals for scoring", () => {
   const { requested, nonZeroRequested } = info(nodeOf('a'), pod(), pod(requests('1')));
   expect([requested['cpu'], nonZeroRequested['cpu']]).toEqual([1000, 1100]);
+});
+
+it('adds a pod to a NodeInfo with the same result as building it anew', () => {
+  const node = { metadata: { name: 'worker-1' } } as Node;
+  const first = pod(requests('1', '1Ki'));
+  const second = pod({ ...requests('2', '3Ki'), affinity: { podAffinity: {} } });
+  const before = nodeInfoOf(node, [first]);
+  expect(withPod(before, second, podSums(second))).toEqual(nodeInfoOf(node, [first, second]));
+  expect(before).toEqual(nodeInfoOf(node, [first]));
 });
