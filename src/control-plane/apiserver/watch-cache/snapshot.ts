@@ -20,8 +20,9 @@ type Index = Map<string, Map<string, StoredVersion>>;
 
 function addToIndex(index: Index, name: string, version: StoredVersion): void {
   if (!name) return;
-  const bucket = index.get(name) ?? new Map<string, StoredVersion>();
-  index.set(name, bucket.set(version.key, version));
+  const bucket = index.get(name);
+  if (bucket) bucket.set(version.key, version);
+  else index.set(name, new Map([[version.key, version]]));
 }
 function removeFromIndex(index: Index, name: string, key: string): void {
   const bucket = index.get(name);
@@ -37,19 +38,20 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
   /** The cached list of all objects, sorted by key. Every change discards it. */
   let sorted: StoredVersion[] | undefined;
   let bytes = 0;
-  const drop = (key: string): StoredVersion | undefined => {
+  /** Drops a key's version, but leaves the index entries that `next` overwrites. */
+  const drop = (key: string, next?: StoredVersion): StoredVersion | undefined => {
     const old = all.get(key);
     if (!old) return undefined;
     bytes -= old.bytes;
     costs.cached(-1, old.bytes);
-    removeFromIndex(namespaces, old.namespace, key);
-    removeFromIndex(nodes, old.nodeName, key);
+    if (old.namespace !== next?.namespace) removeFromIndex(namespaces, old.namespace, key);
+    if (old.nodeName !== next?.nodeName) removeFromIndex(nodes, old.nodeName, key);
     return old;
   };
   return {
     get: (key) => all.get(key),
     put(version) {
-      const old = drop(version.key);
+      const old = drop(version.key, version);
       costs.cached(1, version.bytes);
       all.set(version.key, version);
       bytes += version.bytes;
