@@ -22,8 +22,11 @@ export function createTrace(isDryRun: boolean, begin?: (stage: string, attribute
 }
 
 /** Runs `work`, inside a span if the request is traced. */
-export async function staged<T>(trace: Trace | undefined, stage: string, work: () => Promise<T> | T): Promise<T> {
-  if (!trace) return work();
+export function staged<T>(trace: Trace | undefined, stage: string, work: () => Promise<T>): Promise<T> {
+  return trace ? inSpan(trace, stage, work) : work();
+}
+
+async function inSpan<T>(trace: Trace, stage: string, work: () => Promise<T>): Promise<T> {
   const span = trace(stage);
   try {
     return await work();

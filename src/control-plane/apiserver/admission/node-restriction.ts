@@ -33,7 +33,7 @@ async function stored(core: Core, kindName: string, namespace: string, name: str
   const kind = kindByGroupKind('', kindName);
   if (!kind) return undefined;
   const key = storageKey(kind, name, namespace);
-  return core.caches.of(kind).get(key)?.object ?? (await core.store.get(kind, key))?.object;
+  return core.caches.of(kind).get(key)?.trimmed ?? (await core.store.get(kind, key))?.object;
 }
 
 function validatePod(attributes: AdmissionAttributes, node: string): void {

@@ -22,13 +22,14 @@ import { stagedSync } from '../trace.ts';
 
 const namespaces = kindOf('v1', 'Namespace')!;
 
-const contextOf = (core: Core, { metadata }: KubeObject, warnings: Set<string>, regexps?: Regexps, user?: User): StrategyContext => ({
-  regexps,
-  user,
-  warn: (text) => warnings.add(text),
-  namespaceLabels: () => core.caches.of(namespaces).get(storageKey(namespaces, metadata.namespace ?? ''))?.object.metadata.labels,
-  ...core.strategyContext(),
-});
+function contextOf(core: Core, { metadata }: KubeObject, warnings: Set<string>, regexps?: Regexps, user?: User): StrategyContext {
+  const context = core.strategyContext();
+  context.regexps = regexps;
+  context.user = user;
+  context.warn = (text) => warnings.add(text);
+  context.namespaceLabels = () => core.caches.of(namespaces).get(storageKey(namespaces, metadata.namespace ?? ''))?.object.metadata.labels;
+  return context;
+}
 
 /** Drops owner references that repeat an earlier one, with a warning. */
 function dropRepeatedOwners({ metadata }: KubeObject, warnings: Set<string>): void {

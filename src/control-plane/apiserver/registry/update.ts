@@ -5,6 +5,7 @@
 import { storageKey, type Kind, type Subresource } from '#api';
 import { conflict, deepEqual, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
 import { loadRegexps } from '#stdlib';
+import type { AdmissionRequest } from '../admission/chain.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
 import { validateChange } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
@@ -92,9 +93,17 @@ async function prepareUpdate(
     return object;
   };
   const made = await request.make(old);
-  const seen = view ? { objectKind: view.kind, object: made, old: view.of(old) } : { object: prepare(made), old };
-  const target = { kind, subresource: subresource?.name ?? '', namespace, name };
-  const mutated = await admitMutating(core, { operation: 'UPDATE', ...target, ...seen }, context);
+  const seen: AdmissionRequest = {
+    operation: 'UPDATE',
+    kind,
+    subresource: subresource?.name ?? '',
+    objectKind: view?.kind,
+    namespace,
+    name,
+    object: view ? made : prepare(made),
+    old: view ? view.of(old) : old,
+  };
+  const mutated = await admitMutating(core, seen, context);
   const object = view ? prepare(view.writeTo(old, made)) : made;
   validateChange(core, kind, object, old, subresource, context, kind.strategy.usesRegexps ? await core.load(loadRegexps) : undefined);
   const attributes = view ? { ...mutated, object: view.of(object) } : mutated;
