@@ -24,18 +24,22 @@ export interface SchedulerCache {
   nodes(): readonly NodeInfo[];
 }
 
+/** Caches parsed requests, which is safe because pod objects are immutable. */
+function cachedSums(): (pod: Pod) => PodSums {
+  const sums = new WeakMap<Pod, PodSums>();
+  return (pod) => {
+    const known = sums.get(pod) ?? podSums(pod);
+    sums.set(pod, known);
+    return known;
+  };
+}
+
 export function schedulerCache(): SchedulerCache {
   const nodes = new Map<string, Node>();
   const podsByNode = new Map<string, Map<string, Pod>>();
   const nodeOfPod = new Map<string, string>();
   const assumed = new Set<string>();
-  /** Caches parsed requests, which is safe because pod objects are immutable. */
-  const sums = new WeakMap<Pod, PodSums>();
-  const sumsOf = (pod: Pod): PodSums => {
-    const known = sums.get(pod) ?? podSums(pod);
-    sums.set(pod, known);
-    return known;
-  };
+  const sumsOf = cachedSums();
   /** Each node's NodeInfo, by name. An entry is built on first use, and dropped when the node or its pods change. */
   const infos = new Map<string, NodeInfo>();
   let sorted: readonly NodeInfo[] | undefined;
