@@ -6,7 +6,7 @@ import type { Node, Pod } from '#api';
 import { objectKey } from '#apimachinery';
 import { isPodTerminal } from '#rules';
 import { podKey } from './nominator.ts';
-import { nodeInfoOf, podSums, type NodeInfo, type PodSums } from './node-info.ts';
+import { nodeInfoOf, podSums, withPod, type NodeInfo, type PodSums } from './node-info.ts';
 
 /** The cache's interface. Informer handlers and the scheduling cycle both write to it. */
 export interface SchedulerCache {
@@ -24,18 +24,22 @@ export interface SchedulerCache {
   nodes(): readonly NodeInfo[];
 }
 
+/** Caches parsed requests, which is safe because pod objects are immutable. */
+function cachedSums(): (pod: Pod) => PodSums {
+  const sums = new WeakMap<Pod, PodSums>();
+  return (pod) => {
+    const known = sums.get(pod) ?? podSums(pod);
+    sums.set(pod, known);
+    return known;
+  };
+}
+
 export function schedulerCache(): SchedulerCache {
   const nodes = new Map<string, Node>();
   const podsByNode = new Map<string, Map<string, Pod>>();
   const nodeOfPod = new Map<string, string>();
   const assumed = new Set<string>();
-  /** Caches parsed requests, which is safe because pod objects are immutable. */
-  const sums = new WeakMap<Pod, PodSums>();
-  const sumsOf = (pod: Pod): PodSums => {
-    const known = sums.get(pod) ?? podSums(pod);
-    sums.set(pod, known);
-    return known;
-  };
+  const sumsOf = cachedSums();
   /** Each node's NodeInfo, by name. An entry is built on first use, and dropped when the node or its pods change. */
   const infos = new Map<string, NodeInfo>();
   let sorted: readonly NodeInfo[] | undefined;
@@ -82,7 +86,10 @@ export function schedulerCache(): SchedulerCache {
       const key = podKey(pod);
       if (nodeOfPod.has(key)) throw new Error(`pod ${pod.metadata.uid ?? ''}(${objectKey(pod)}) is in the cache, so can't be assumed`);
       assumed.add(key);
+      const info = infos.get(nodeName);
       put(pod, nodeName);
+      // The next cycle follows at once, so don't make it sum all of the node's pods again.
+      if (info) infos.set(nodeName, withPod(info, pod, sumsOf(pod)));
     },
     forget(pod) {
       if (assumed.delete(podKey(pod))) remove(podKey(pod));

@@ -31,8 +31,9 @@ function addTo(sum: Resources, more: Resources): void {
   for (const name in more) sum[name] = (sum[name] ?? 0) + more[name]!;
 }
 
-function withDefaultRequests(container: Container): Container {
-  return { ...container, resources: { requests: { ...DEFAULT_REQUESTS, ...container.resources?.requests } } };
+/** Returns the fields of a container that count toward its pod's requests, with the default requests filled in. */
+function withDefaultRequests({ name, restartPolicy, resources }: Container): Container {
+  return { name, restartPolicy, resources: { requests: { ...DEFAULT_REQUESTS, ...resources?.requests } } };
 }
 
 /** Returns a pod's total requests. With `nonZero`, a container that doesn't request CPU or memory counts with the default. */
@@ -40,7 +41,7 @@ export function podRequests({ spec }: Pod, nonZero = false): Resources {
   if (!spec || !nonZero) return resourcesOf(podTotals(spec, 'requests'));
   const containers = (spec.containers ?? []).map(withDefaultRequests);
   const initContainers = spec.initContainers?.map(withDefaultRequests);
-  return resourcesOf(podTotals({ ...spec, containers, initContainers }, 'requests'));
+  return resourcesOf(podTotals({ containers, initContainers, resources: spec.resources, overhead: spec.overhead }, 'requests'));
 }
 
 export const hasPodAffinity = ({ spec }: Pod): boolean => Boolean(spec?.affinity?.podAffinity ?? spec?.affinity?.podAntiAffinity);
@@ -53,6 +54,16 @@ export interface PodSums {
 
 export function podSums(pod: Pod): PodSums {
   return { requested: podRequests(pod), nonZeroRequested: podRequests(pod, true) };
+}
+
+/** Returns a node's NodeInfo with one more pod. */
+export function withPod(info: NodeInfo, pod: Pod, sums: PodSums): NodeInfo {
+  const requested = { ...info.requested };
+  const nonZeroRequested = { ...info.nonZeroRequested };
+  addTo(requested, sums.requested);
+  addTo(nonZeroRequested, sums.nonZeroRequested);
+  const podsWithAffinity = hasPodAffinity(pod) ? [...info.podsWithAffinity, pod] : info.podsWithAffinity;
+  return { ...info, pods: [...info.pods, pod], podsWithAffinity, requested, nonZeroRequested };
 }
 
 /** Builds a node's NodeInfo. Pass `sumsOf` to reuse cached pod requests. */

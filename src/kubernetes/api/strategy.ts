@@ -34,7 +34,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.generation;
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
   // Keep an unprepared copy for the fallback's retries. Preparing isn't idempotent: each run adds a pod's matchLabelKeys to its selectors.
-  const original = context.release.keeps('olderValidation') ? deepCopy(object) : object;
+  const original = kind.strategy.prepareForCreate && context.release.keeps('olderValidation') ? deepCopy(object) : object;
   return checkWithLegacyFallback(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
 }
 
@@ -88,7 +88,9 @@ function checkUpdate<T extends KubeObject>(
   for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) restoreField(metadata, oldMetadata, key);
   if (oldMetadata.generateName && !metadata.generateName) metadata.generateName = oldMetadata.generateName;
   const { strategy } = subresource ?? {};
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, old);
+  // A pod's status update gets the stored spec back, so only its status needs checking.
+  const gated = kind.kind === 'Pod' && subresource?.name === 'status' ? { ...object, spec: undefined } : object;
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old);
   if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
