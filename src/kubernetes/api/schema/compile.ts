@@ -265,8 +265,10 @@ const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.
 export const shortNameOf = (name: string): string => name.replace(sharedPrefix, '');
 
 /** Returns a struct's raw field descriptions from facts.json, without compiling them. Empty for other types. */
-export const fieldFactsOf = (shortName: string, release?: Release): ReadonlyMap<string, string> =>
-  new Map(fieldTextsOf(source[shortName]!, release));
+export function fieldFactsOf(shortName: string, release?: Release): Readonly<Record<string, string>> {
+  const schema = source[shortName]!;
+  return schema.before ? Object.fromEntries(fieldTextsOf(schema, release)) : (schema.f ?? {});
+}
 
 /** Whether a release has a type, such as "io.k8s.api.resource.v1.DeviceClass". */
 export function hasSchema(name: string, release: Release): boolean {

@@ -13,35 +13,35 @@ type Step =
 /** Matches a field description in facts.json that refers to a named type, inside any number of lists and maps. */
 const REFERENCE = /^!?([[{]*)@([^|]+)/;
 
-/** Caches each struct's pruning steps by release. Only a few paths differ between releases, so the steps visit only those. */
-const plansOf = memoize<Minor, Map<string, readonly Step[]>>(() => new Map());
-
 /**
- * Computes a struct's pruning steps by comparing one release's fields with those of all releases. It reads facts.json directly, because
- * using compiled schemas would make a starting server compile almost every schema twice.
+ * Returns a lookup of each struct's pruning steps in one release. Only a few paths differ between releases, so the steps visit only those.
+ * It reads facts.json directly, because using compiled schemas would make a starting server compile almost every schema twice.
  */
-function stepsOf(struct: string, minor: Minor): readonly Step[] {
-  const known = plansOf(minor).get(struct);
-  if (known) return known;
-  // Types can be recursive, so the list is cached before it's filled.
-  const steps: Step[] = [];
-  plansOf(minor).set(struct, steps);
+const plannerOf = memoize((minor: Minor) => {
   const release = releaseNamed(minor);
-  const own = fieldFactsOf(struct, release);
-  const omitted = unsetValuesOf(struct, release) ? undefined : unsetValuesOf(struct, undefined);
-  for (const field of fieldFactsOf(struct).keys()) {
-    const text = own.get(field);
-    if (text === undefined) steps.push({ field, action: 'drop' });
-    else if (omitted && field in omitted) steps.push({ field, action: 'drop-null' });
-    else {
-      const match = REFERENCE.exec(text);
-      if (!match) continue;
-      const inner = stepsOf(match[2]!, minor);
-      if (inner.length > 0) steps.push({ field, action: 'enter', steps: inner, depth: match[1]!.length });
+  const plans = new Map<string, readonly Step[]>();
+  return function stepsOf(struct: string): readonly Step[] {
+    const known = plans.get(struct);
+    if (known) return known;
+    // Types can be recursive, so the list is cached before it's filled.
+    const steps: Step[] = [];
+    plans.set(struct, steps);
+    const own = fieldFactsOf(struct, release);
+    const omitted = unsetValuesOf(struct, release) ? undefined : unsetValuesOf(struct, undefined);
+    for (const field in fieldFactsOf(struct)) {
+      const text = own[field];
+      if (text === undefined) steps.push({ field, action: 'drop' });
+      else if (omitted && field in omitted) steps.push({ field, action: 'drop-null' });
+      else {
+        const match = REFERENCE.exec(text);
+        if (!match) continue;
+        const inner = stepsOf(match[2]!);
+        if (inner.length > 0) steps.push({ field, action: 'enter', steps: inner, depth: match[1]!.length });
+      }
     }
-  }
-  return steps;
-}
+    return steps;
+  };
+});
 
 /**
  * Applies the steps in place, and returns the number of fields removed. `depth` is the number of lists and maps around the target structs.
@@ -64,4 +64,4 @@ function prune(value: unknown, steps: readonly Step[], depth: number): number {
 
 /** Removes, in place, the fields that only other releases write. Returns whether anything was removed. */
 export const dropFieldsOfOtherReleases = (type: string, object: object, release: Release): boolean =>
-  prune(object, stepsOf(shortNameOf(type), release.minor), 0) > 0;
+  prune(object, plannerOf(release.minor)(shortNameOf(type)), 0) > 0;
