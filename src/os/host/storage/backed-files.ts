@@ -63,12 +63,11 @@ interface BackedFilesHost {
   after(ms: number, run: () => Promise<void>): void;
 }
 
-const storesBelow = (node: Node): string[] =>
-  node.kind === 'directory'
-    ? [...node.entries.values()].flatMap(storesBelow)
-    : node.kind === 'file' && node.backing
-      ? [node.backing.store]
-      : [];
+function storesBelow(node: Node, stores: string[] = []): string[] {
+  if (node.kind === 'directory') for (const entry of node.entries.values()) storesBelow(entry, stores);
+  else if (node.kind === 'file' && node.backing) stores.push(node.backing.store);
+  return stores;
+}
 
 /** Resolves to whether `work` succeeded. Only a DiskError is caught. */
 async function succeeds(work: Promise<unknown>): Promise<boolean> {

@@ -74,9 +74,13 @@ export function nodeIn(root: Node, path: string): Node | undefined {
 /** Every node below `root` by its path, parents first. */
 export function nodesOf(root: Node, isLeftOut: (path: string) => boolean): (readonly [path: string, node: Node])[] {
   const found: (readonly [string, Node])[] = [['', root]];
-  for (const [directory, node] of found)
-    if (node.kind === 'directory')
-      for (const [name, entry] of node.entries) if (!isLeftOut(`${directory}/${name}`)) found.push([`${directory}/${name}`, entry]);
+  for (const [directory, node] of found) {
+    if (node.kind !== 'directory') continue;
+    node.entries.forEach((entry, name) => {
+      const path = `${directory}/${name}`;
+      if (!isLeftOut(path)) found.push([path, entry]);
+    });
+  }
   return found.slice(1);
 }
 
