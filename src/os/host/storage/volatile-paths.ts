@@ -1,7 +1,8 @@
 /** Decides which paths live in memory only, so that a power cut loses them. */
-import { isWithin } from './file-tree.ts';
 
 export const VOLATILE_DIRECTORIES: readonly string[] = ['/run', '/tmp', '/proc', '/sys', '/dev'];
+/** Matches those directories and everything below them. */
+const VOLATILE_PATHS = /^\/(?:run|tmp|proc|sys|dev)(?:\/|$)/;
 
 export interface TmpfsMounts {
   /** Matches the mount points and everything below them. */
@@ -10,5 +11,4 @@ export interface TmpfsMounts {
   readonly parents: RegExp;
 }
 
-export const isVolatile = (path: string, tmpfs: TmpfsMounts | undefined): boolean =>
-  tmpfs?.paths.test(path) || VOLATILE_DIRECTORIES.some((mount) => isWithin(path, mount));
+export const isVolatile = (path: string, tmpfs: TmpfsMounts | undefined): boolean => tmpfs?.paths.test(path) || VOLATILE_PATHS.test(path);
