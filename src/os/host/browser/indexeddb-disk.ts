@@ -160,19 +160,9 @@ export async function openIndexedDbDisk(
   });
   if (onFull) connection.waitWhenFull(onFull);
   let refusals = 0;
-  const nextSequence = new Map<string, Promise<number>>();
-  const sequenceOf = (log: string): Promise<number> => {
-    const known =
-      nextSequence.get(log) ??
-      read('log', (store) => store.getAllKeys(IDBKeyRange.bound([log, -1], [log, Infinity]))).then((keys) => (keys.at(-1)?.[1] ?? 0) + 1);
-    const next = known.then((sequence) => sequence + 1);
-    nextSequence.set(log, next);
-    next.catch(() => nextSequence.delete(log));
-    return known;
-  };
   const ends = new Map<string, Promise<BatchEnd[]>>();
   /**
-   * Reads a log. The first read also fills `ends`, the cache of batch boundaries that compaction uses. The cache misses no batch, because
+   * Reads a log. The first read also fills `ends`, the cache of batch boundaries that appends and compaction use. The cache misses no batch, because
    * transactions run in creation order: an earlier append shows up in this read, and a later one adds itself.
    */
   const readLog = (log: string): Promise<readonly [keys: [string, number][], runs: StoredRun[]]> => {
@@ -187,6 +177,14 @@ export async function openIndexedDbDisk(
   const endsOf = async (log: string): Promise<BatchEnd[]> => {
     if (!ends.has(log)) await readLog(log);
     return ends.get(log)!;
+  };
+  const nextSequence = new Map<string, Promise<number>>();
+  const sequenceOf = (log: string): Promise<number> => {
+    const known = nextSequence.get(log) ?? endsOf(log).then((held) => (held.at(-1)?.sequence ?? 0) + 1);
+    const next = known.then((sequence) => sequence + 1);
+    nextSequence.set(log, next);
+    next.catch(() => nextSequence.delete(log));
+    return known;
   };
   /**
    * Runs one write transaction with the raw IndexedDB API, for speed: a write-ahead log makes hundreds per boot. If the fencing token still
