@@ -97,6 +97,7 @@ export function unusedFlagsWarning(flags: Flags): string | undefined {
 
 /** Whether the command line has `--help` or `--version`. Returns false if it can't be parsed, so that the component reports the error. */
 export function hasFlag(flag: 'help' | 'version', argv: readonly string[]): boolean {
+  if (!argv.some((arg) => /^-(?:h|-help|-version)/.test(arg))) return false;
   const args = argv.map((arg) => (arg === '--version=raw' ? '--version' : arg));
   try {
     return parseFlags(args, declareFlags({ bool: 'help,h version' }), { keepsUnknown: true }).on(flag);
