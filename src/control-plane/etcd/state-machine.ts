@@ -63,16 +63,14 @@ export class StateMachine {
     if (this.hasAlarm('CORRUPT') && !('alarm' in request)) return { error: etcdError('corrupt'), events: NO_EVENTS };
     if (this.hasAlarm('NOSPACE') && requestCost(request) > 0) return { error: etcdError('noSpace'), events: NO_EVENTS };
     this.store.beginWrite();
-    let outcome: { response: unknown } | { error: Error };
     try {
       if (this.auth.isEnabled) checkRequestPermitted(this, request);
-      outcome = { response: this.#execute(request, headerAt) };
+      return { response: this.#execute(request, headerAt), events: this.store.endWrite() };
     } catch (error) {
       // An RpcError is a normal result. Any other error is a bug, and must stop this member.
       if (!(error instanceof Error) || error.name !== 'RpcError') throw error;
-      outcome = { error };
+      return { error, events: this.store.endWrite() };
     }
-    return { ...outcome, events: this.store.endWrite() };
   }
 
   #execute(request: LogRequest, headerAt: HeaderAt): unknown {
