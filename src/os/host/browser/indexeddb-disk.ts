@@ -174,8 +174,8 @@ export async function openIndexedDbDisk(
     known.catch(() => ends.delete(log));
     return found;
   };
-  const endsOf = async (log: string): Promise<BatchEnd[]> => {
-    if (!ends.has(log)) await readLog(log);
+  const endsOf = (log: string): Promise<BatchEnd[]> => {
+    if (!ends.has(log)) void readLog(log);
     return ends.get(log)!;
   };
   const nextSequence = new Map<string, Promise<number>>();
