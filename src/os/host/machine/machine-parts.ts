@@ -185,7 +185,7 @@ export function createParts(
   const { diskQueue, writeBack } = diskOf(counted, queue, timers, autosave);
   // After a failed write-back, the paths stay dirty and are retried with the next change. Callers of `sync` see the error.
   const flushLater = (): void => void timers.set(WRITE_BACK_MS, () => void durable.flush().catch(recorder.fault));
-  const tracker = new DiskTracker(writeBack, () => platform.readDisk(), saved !== undefined);
+  const tracker = new DiskTracker(writeBack, () => platform.readDisk(), saved !== undefined && !options.isFromDisk);
   const stores = new BackedFiles({
     findOldStore: distribution.findOldStore,
     disk: tracker.disk,

@@ -122,6 +122,7 @@ export function createMachine(options: MachineOptions, platform: MachinePlatform
     table.processes.values().filter((running) => running.component === component);
   const restoreMemory = (): void => {
     snapshots.resume(memory, clock.bootedWallMs - (resume?.bootedWallMs ?? clock.bootedWallMs));
+    if (!options.isFromDisk) snapshots.continueFrom(memory);
     autosave?.onResumed();
   };
   return {

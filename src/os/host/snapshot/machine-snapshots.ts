@@ -73,8 +73,12 @@ export class MachineSnapshots {
         return [Number(key.slice(JOURNAL_LINE.length)), { ...line, atMs: line.atMs - pausedMs }];
       }),
     );
+  }
+
+  /** Call it right after `resume` if the lab has the snapshot that `entries` came from, so that the next cut records only the changes. */
+  continueFrom(entries: ReadonlyMap<string, string>): void {
     this.#entries = new EntryTracker([...entries].filter(([key]) => !key.startsWith('/')));
-    this.#files.changesTo(files.root);
+    this.#files.changesTo(this.#parts.files.root);
   }
 
   /**

@@ -99,6 +99,8 @@ export type StartRequest = Pick<ResumeSettings, 'resume' | 'memory'>;
 /** Whether a machine boots or resumes, and from which memory. */
 export interface MachineStart {
   readonly resume?: StoredMemory | undefined;
+  /** Whether `resume` came from the machine's own disk. The lab then has no snapshot that the next one could build on. */
+  readonly isFromDisk?: boolean;
   /** Set if the machine saves its memory. `entries` are the ones already on disk. */
   readonly saving?: { readonly journal: MemoryJournal; readonly entries: StoredMemory['entries'] | undefined };
   readonly bootReason?: BootReason | undefined;
@@ -114,6 +116,7 @@ export async function findStart(disk: Disk, { resume: given, memory }: StartRequ
   if (!stored && found !== 'missing') await records.put(journal.clear());
   return {
     resume: given ?? stored,
+    isFromDisk: !given && stored !== undefined,
     ...(memory !== 'discard' && { saving: { journal, entries: stored?.entries } }),
     bootReason: typeof found === 'string' ? found : undefined,
   };
