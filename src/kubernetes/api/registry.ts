@@ -118,10 +118,14 @@ export const kinds: readonly Kind[] = Object.freeze([
   componentStatus,
 ] as readonly unknown[] as readonly Kind[]);
 
+function indexByName(all: readonly Kind[]): ReadonlyMap<string, readonly Kind[]> {
+  const index = new Map<string, Kind[]>();
+  for (const kind of all) index.set(kind.kind, [...(index.get(kind.kind) ?? []), kind]);
+  return index;
+}
+
 /** An index of the kinds by name, because every request and owner reference looks one up. */
-const kindsByName: ReadonlyMap<string, readonly Kind[]> = new Map(
-  kinds.map(({ kind: name }) => [name, kinds.filter(({ kind }) => kind === name)]),
-);
+const kindsByName = indexByName(kinds);
 
 /** The kind served at /apis/GROUP/VERSION/PLURAL. */
 export function kindByResource(group: string, version: string, plural: string): Kind | undefined {
