@@ -12,6 +12,7 @@ import { disableInlining } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { collectLicences } from '../licences.mjs';
+import { simulatorChunks } from './simulator-chunks.mjs';
 
 /**
  * The library for pages has no workers or data of its own: it names the site's files. It does so in the one form that bundlers follow,
@@ -62,6 +63,7 @@ export const bundleForNode = (entries, outDir, plugins, extension = 'js') =>
   bundle(entries, outDir, [apiDescriptions(), scriptsInAscii(), ...plugins], 'node', {
     entryFileNames: `[name].${extension}`,
     chunkFileNames: `chunks/[name]-[hash].${extension}`,
+    codeSplitting: simulatorChunks(),
   });
 
 async function writeSingleFile(file) {
