@@ -40,15 +40,12 @@ export class AccountToken {
     return this.#token;
   }
 
-  /**
-   * Makes sure that the service account exists. If it already did, this resolves to true without requesting a token, because most
-   * controllers never need a token.
-   */
-  async ensureAccount(existing: () => Promise<string[]>): Promise<boolean> {
+  /** Makes sure that the service account exists. It requests no token, because most controllers never need one. */
+  async ensureAccount(existing: () => Promise<string[]>): Promise<void> {
     this.#hasAccount ||= (await existing()).includes(this.account);
-    if (this.#hasAccount) return true;
-    await this.ready();
-    return false;
+    if (this.#hasAccount) return;
+    await ignoreFailure(this.#createAccount(), 'requesting a token tries again, and logs a failure');
+    if (!this.#hasAccount) await this.ready();
   }
 
   /** Resolves once a valid token is available. The first call also starts renewing the token before each expiry. */
@@ -67,14 +64,20 @@ export class AccountToken {
     while (!this.#token && !this.leading.signal.aborted) await clock.sleep(RETRY_MS);
   }
 
-  async #request(): Promise<string> {
-    const { client } = this.leading;
+  async #createAccount(): Promise<void> {
     const metadata = { name: this.account, namespace: 'kube-system' };
     try {
-      if (!this.#hasAccount) await client.create(resources.serviceaccounts, { apiVersion: 'v1', kind: 'ServiceAccount', metadata });
+      await this.leading.client.create(resources.serviceaccounts, { apiVersion: 'v1', kind: 'ServiceAccount', metadata });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
     }
+    this.#hasAccount = true;
+  }
+
+  async #request(): Promise<string> {
+    const { client } = this.leading;
+    const metadata = { name: this.account, namespace: 'kube-system' };
+    if (!this.#hasAccount) await this.#createAccount();
     this.#hasAccount = false;
     const { status } = await client.json<{ status: { token: string } }>({
       method: 'POST',

@@ -109,14 +109,14 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
     const known = clients.get(account);
     if (known) return known;
     const token = new AccountToken(process, { ...leading, signal: signals.fork().signal }, account);
-    const made = token.ensureAccount(existing).then((isDeferred) => {
+    const made = token.ensureAccount(existing).then(() => {
       const { identity: _own, ...config } = root.config;
       const client = restClient({
         network,
         clock,
         files,
         config: { ...config, token: () => token.text },
-        ...(isDeferred && { beforeRequest: () => token.ready() }),
+        beforeRequest: () => token.ready(),
         userAgent: userAgentOf('kube-controller-manager', settings.release, `system:serviceaccount:kube-system:${account}`),
       });
       return leading.throttled(client);

@@ -27,9 +27,12 @@ function setUp(objects: object[] = [], saved: Record<string, unknown> = {}) {
   return { bench, token, snapshot, ensure: () => token.ensureAccount(() => existingAccounts(leading)) };
 }
 
-test('creates a missing ServiceAccount, and requests a token for an hour', async () => {
+test('creates a missing ServiceAccount, and requests a token for an hour once it is needed', async () => {
   const { bench, token, ensure, snapshot } = setUp();
-  expect([await ensure(), token.text, bench.writes]).toEqual([false, 'token-1', [CREATE, REQUEST]]);
+  await ensure();
+  expect([token.text, bench.writes]).toEqual(['', [CREATE]]);
+  await token.ready();
+  expect([token.text, bench.writes]).toEqual(['token-1', [CREATE, REQUEST]]);
   expect(bench.bodyOf(REQUEST)).toMatchObject({ spec: { expirationSeconds: 3600 } });
   expect(snapshot()).toEqual({ 'token/robot': ['token-1', START_MS + RENEW_MS], 'account/robot': true });
 });
@@ -37,7 +40,8 @@ test('creates a missing ServiceAccount, and requests a token for an hour', async
 test('requests the token of an existing ServiceAccount only when it is needed, and only once', async () => {
   const { bench, token, ensure, snapshot } = setUp([account]);
   expect(snapshot()['account/robot']).toBe(false);
-  expect([await ensure(), bench.writes, snapshot()['account/robot']]).toEqual([true, [], true]);
+  await ensure();
+  expect([bench.writes, snapshot()['account/robot']]).toEqual([[], true]);
   await Promise.all([token.ready(), token.ready()]);
   expect(bench.writes).toEqual([REQUEST]);
 });
@@ -45,7 +49,15 @@ test('requests the token of an existing ServiceAccount only when it is needed, a
 test('creates the ServiceAccount if the list fails', async () => {
   const { bench, ensure } = setUp([account]);
   bench.failOnce('list', 'Forbidden');
-  expect([await ensure(), bench.writes, bench.logs.error]).toEqual([false, [CREATE, REQUEST], []]);
+  await ensure();
+  expect([bench.writes, bench.logs.error]).toEqual([[CREATE], []]);
+});
+
+test('tries again if creating the ServiceAccount fails', async () => {
+  const { bench, token, ensure } = setUp();
+  bench.failOnce(CREATE, 'Forbidden');
+  await ensure();
+  expect([token.text, bench.timesOf(CREATE)]).toEqual(['token-1', [0, 0]]);
 });
 
 test('renews the token after 48 minutes, recreates a deleted ServiceAccount, and stops with the controller', async () => {
