@@ -58,19 +58,19 @@ export async function ensureWithStatus(core: Core, object: KubeObject, manager: 
   await core.store.create(kind, key, withStatus);
 }
 
-/** Creates all missing objects concurrently, so that etcd can write them in a few batches. */
-export async function ensureObjects(core: Core, objects: readonly KubeObject[]): Promise<void> {
-  await Promise.all(objects.map((object) => ensureObject(core, object)));
-}
-
 /** The number of batches in `ensureInBatches`: one for each API server of a typical highly available cluster. */
 const BATCHES = 3;
 
-/** Like `ensureObjects`, but in batches. Each server begins with a different batch, so servers that start together split the work. */
+/**
+ * Creates all missing objects, in batches that etcd can write together. Each server begins with a different batch, so servers that start
+ * together split the work.
+ */
 export async function ensureInBatches(core: Core, objects: readonly KubeObject[], ensure = ensureObject): Promise<void> {
   const first = Number(core.config.advertiseAddress.split('.').at(-1)) || 0;
   for (let turn = first; turn < first + BATCHES; turn++) {
     const batch = objects.filter((_, at) => at % BATCHES === turn % BATCHES);
+    // Another server may be writing this batch. One object goes first, and by the time etcd answers, the cache has that server's writes.
+    if (turn > first && batch.length > 0) await ensure(core, batch.shift()!);
     await Promise.all(batch.map((object) => ensure(core, object)));
   }
 }

@@ -13,7 +13,7 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureInBatches, ensureObject, ensureObjects, ensureWithStatus } from './ensure.ts';
+import { ensureInBatches, ensureObject, ensureWithStatus } from './ensure.ts';
 import { ensureFlowControl, UPKEEP_INTERVAL_MS } from '../flowcontrol/upkeep.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
@@ -125,7 +125,7 @@ export function startBootstrap(core: Core): Bootstrap {
   let definitions: { stop(): void } | undefined;
   let availability: { stop(): void } | undefined;
   const stopUpkeep = startUpkeep(core);
-  const namespaces = once('start-system-namespaces-controller', () => ensureObjects(core, systemNamespaces.map(namespaceNamed)));
+  const namespaces = once('start-system-namespaces-controller', () => ensureInBatches(core, systemNamespaces.map(namespaceNamed)));
   const afterNamespaces = (work: () => Promise<void>) => async (): Promise<void> => {
     await namespaces;
     await work();
@@ -148,7 +148,7 @@ export function startBootstrap(core: Core): Bootstrap {
     ),
     once(
       'scheduling/bootstrap-system-priority-classes',
-      () => ensureObjects(core, systemPriorityClasses),
+      () => ensureInBatches(core, systemPriorityClasses),
       'unable to add default system priority classes',
     ),
     once(

@@ -42,3 +42,14 @@ it('starts with the batch that its address selects', async () => {
   await lab.clock.advance(0);
   expect(watch.events.map(({ object }) => object.metadata.name).join('')).toBe('bcad');
 });
+
+it("sends one object of another server's batch ahead of the rest", async () => {
+  const { core } = (await startBareLab({ config: { advertiseAddress: '10.0.0.12' } })).server;
+  let steps = '';
+  await ensureInBatches(core, [...'abcdefghi'].map(namespaceNamed), async (_, { metadata }) => {
+    steps += metadata.name;
+    await Promise.resolve();
+    steps += '.';
+  });
+  expect(steps).toBe('adg...b.eh..c.fi..');
+});
