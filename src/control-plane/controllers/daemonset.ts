@@ -44,6 +44,7 @@ function keepHistory(
   revisions: Informer<ControllerRevision>,
   daemonset: DaemonSet,
   pods: readonly Pod[],
+  hash: string,
 ): Promise<void> {
   const own = revisions.lister.inNamespace(daemonset.metadata.namespace ?? '').filter((revision) => isControlledBy(revision, daemonset));
   const inUse = new Set(pods.map(({ metadata }) => metadata.labels?.[REVISION_HASH] ?? ''));
@@ -51,7 +52,7 @@ function keepHistory(
     owner: daemonset,
     template: templateOf(daemonset),
     limit: daemonset.spec?.revisionHistoryLimit,
-    hash: revisionHashOf(daemonset),
+    hash,
     hashLabel: REVISION_HASH,
   };
   return writeHistory(client, planHistory(revised, own, inUse));
@@ -120,7 +121,7 @@ export const daemonsetController: ManagerController = defineController({
           selectorOf(daemonset),
           pods.lister.inNamespace(daemonset.metadata.namespace ?? ''),
         );
-        await keepHistory(client, revisions, daemonset, owned);
+        await keepHistory(client, revisions, daemonset, owned, hash);
         let failure: unknown;
         let retryMs: number | undefined;
         try {
