@@ -40,5 +40,7 @@ export function unpackFile(files: Files, { path, text, mode = 0o644 }: PackageFi
 }
 
 export function unpackMissing(files: Files, contents: readonly PackageFile[]): void {
-  for (const file of contents) if (!files.stat(file.path, { follow: false })) unpackFile(files, file);
+  const missing = contents.filter(({ path }) => !files.stat(path, { follow: false }));
+  for (const directory of new Set(missing.map(({ path }) => directoryName(path)))) files.makeDirectory(directory, { recursive: true });
+  for (const { path, text, mode = 0o644 } of missing) files.write(path, text, { mode });
 }
