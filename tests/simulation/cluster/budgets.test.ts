@@ -4,7 +4,7 @@ import { simulatedLab } from '../simulated-lab.ts';
 
 /** Of three control plane nodes and three workers. A wake-up is an instant at which any machine or disk has something to do. */
 const BUDGETS = {
-  boot: { requests: 890, etcdWrites: 850, frames: 3_600, wakeUps: 1_200 },
+  boot: { requests: 870, etcdWrites: 720, frames: 3_400, wakeUps: 1_200 },
   idleMinute: { requests: 690, etcdWrites: 185, frames: 7_000, wakeUps: 3_300 },
 };
 
