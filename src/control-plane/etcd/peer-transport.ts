@@ -16,7 +16,6 @@ import {
 } from '#host';
 import type { Message, RaftId } from '#raft';
 import { errorMessage } from '#stdlib';
-import { DelayedReplies } from './delayed-replies.ts';
 import { urlTarget } from './identity.ts';
 
 type PeerEnvelope = raftPeer.PeerEnvelope;
@@ -56,7 +55,6 @@ class Peer {
   #stream: RpcStream<unknown, PeerEnvelope> | undefined;
   #client: RpcClient | undefined;
   #queue: PeerEnvelope[] = [];
-  #delayed = new DelayedReplies();
   #isSending = false;
   /** When the send in progress began, or undefined between sends. */
   #sendingSinceMs: number | undefined;
@@ -114,7 +112,6 @@ class Peer {
 
   #dropConnection(): void {
     this.#queue = [];
-    this.#delayed = new DelayedReplies();
     this.#isSending = false;
     this.#sendingSinceMs = undefined;
     this.#stream?.cancel();
@@ -128,11 +125,7 @@ class Peer {
   }
 
   send(messages: readonly Message[]): void {
-    if (this.#stream) this.#sendBatch(this.#delayed.add(messages));
-  }
-
-  #sendBatch(messages: readonly Message[] | undefined): void {
-    if (messages && this.#queue.length < QUEUE_ENVELOPES_MAX) this.#enqueue(this.#envelope(messages));
+    if (this.#stream && this.#queue.length < QUEUE_ENVELOPES_MAX) this.#enqueue(this.#envelope(messages));
   }
 
   #enqueue(envelope: PeerEnvelope): void {
@@ -164,7 +157,6 @@ class Peer {
 
   tick(nowMs: number): void {
     if (nowMs - this.heardMs > PEER_SILENCE_MS) this.activeSinceMs = undefined;
-    this.#sendBatch(this.#delayed.tick());
     const isStuck = this.#sendingSinceMs !== undefined && nowMs - this.#sendingSinceMs > PEER_SILENCE_MS;
     if (isStuck) this.#lost(this.#attempt, new Error('i/o timeout'));
     else if (this.#stream && !this.#isSending && nowMs - this.#sentMs >= LINK_HEARTBEAT_MS) this.#enqueue(this.#envelope([]));

@@ -22,7 +22,7 @@
 //   transfer.ts             How the leader hands over to another member (dissertation §3.10).
 //   receive.ts, raft.ts     How messages and the host reach these rules.
 
-export type { Message, MessageOf } from './messages.ts';
+export type { Message } from './messages.ts';
 export { Raft } from './raft.ts';
 export { NONE } from './types.ts';
 export type {

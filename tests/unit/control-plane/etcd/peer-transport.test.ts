@@ -63,19 +63,6 @@ describe('the peer transport', () => {
     expect(three.received.map(({ messages }) => messages.length)).toEqual([0, 1]);
   });
 
-  it('sends routine replies with a later message, or after four ticks', async () => {
-    const { transport, listen, tickAfter, run } = await setUp();
-    const { received } = await listen(2);
-    transport.setPeer('2', 2, urlsOf(2));
-    await run(10);
-    const reply: Message = { type: 'heartbeatReply', from: 1, to: 2, term: 1, round: 0 };
-    for (const message of [reply, reply, messageTo(2), reply]) transport.send([message]);
-    for (let ticks = 0; ticks < 3; ticks++) await tickAfter(100);
-    expect(received.map(({ messages }) => messages)).toEqual([[], [reply], [messageTo(2), reply]]);
-    await tickAfter(100);
-    expect(received.slice(3).map(({ messages }) => messages)).toEqual([[reply]]);
-  });
-
   it("knows a peer's member ID by its Raft ID", async () => {
     const { transport } = await setUp();
     transport.setPeer('f0000000000002', 2, urlsOf(2));
