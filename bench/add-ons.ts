@@ -4,6 +4,7 @@ import { until } from '../tests/page/lab-page.ts';
 import { corePercent } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 import type { Benchmark, Figures } from './benchmark.ts';
+import { todaysBuild } from './build-of.ts';
 
 /** Two rounds of scrapes. */
 const IDLE_SECONDS = 30;
@@ -68,5 +69,5 @@ async function measure(tab: PlainTab, seconds: number): Promise<Figures> {
 /** `seconds`: how long the idle cluster is watched, if not as usual. */
 export const addonsBenchmark = (seconds = IDLE_SECONDS): Benchmark => ({
   name: 'add-ons',
-  run: () => withPlainTab(undefined, (tab) => measure(tab, seconds)),
+  run: () => withPlainTab(todaysBuild.site(), (tab) => measure(tab, seconds)),
 });

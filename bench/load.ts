@@ -7,6 +7,9 @@ import { until } from '../tests/page/lab-page.ts';
 /** A browser is quiet when it used at most so much of one core for so long. */
 const QUIET = { percent: 5, ms: 500 };
 
+/** Chromium collects and shrinks each thread's heap once, this long after a page has loaded at the latest. */
+export const SHRINKS_WITHIN_MS = 45_000;
+
 /** Per cent of one core that all its processes use in the next `ms`. */
 export async function corePercent(profile: string, ms: number): Promise<number> {
   const before = processesOf(profile).map((pid) => [pid, processorSeconds([pid])] as const);

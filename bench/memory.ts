@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Figures, Together } from './benchmark.ts';
 import { deploy, withWorkers } from './commands.ts';
-import { pageMiB } from './load.ts';
+import { pageMiB, SHRINKS_WITHIN_MS } from './load.ts';
 import type { PlainTab } from './plain-tab.ts';
 
 const MIB = 2 ** 20;
@@ -32,7 +32,7 @@ async function memoryOf({ page, profile }: PlainTab): Promise<Memory> {
 }
 
 async function addedBy(tab: PlainTab, together: Together, work: () => Promise<unknown>): Promise<Figures> {
-  await tab.offlineCopy();
+  await Promise.all([tab.offlineCopy(), sleep(SHRINKS_WITHIN_MS)]);
   await together();
   const before = await memoryOf(tab);
   await together();

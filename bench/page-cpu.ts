@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Figures, Together } from './benchmark.ts';
 import { deploy, FIRST_COMMAND, withWorkers } from './commands.ts';
+import { SHRINKS_WITHIN_MS } from './load.ts';
 import type { PlainTab } from './plain-tab.ts';
 
 const PHASE_MS = 20_000;
@@ -21,8 +22,7 @@ export async function pageCpuFigures(tab: PlainTab, together: Together): Promise
   const atStart = tab.cpuSeconds();
   await measure('first visit', () => tab.boot(withWorkers(3), FIRST_COMMAND));
   await measure('the next 20 s, with the whole offline copy', () => Promise.all([sleep(PHASE_MS), tab.offlineCopy()]));
-  // The browser shrinks every thread's heap once, about 40 s after loading.
-  await sleep(2 * SETTLE_MS);
+  await sleep(SHRINKS_WITHIN_MS - PHASE_MS);
   await measure('20 idle seconds', () => sleep(PHASE_MS));
   await measure('100 pods', () => tab.sh(deploy(100)));
   await tab.sh('kubectl scale deployment bench --replicas=5');

@@ -6,6 +6,7 @@ import { serveFolder, type ServedFile } from '../scripts/static-server.mjs';
 import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { browserPath, createProfile } from '../tests/page/chromium.ts';
 import { until } from '../tests/page/lab-page.ts';
+import { hasOfflineCopy } from '../tests/page/offline-copy.ts';
 import { untilQuiet } from './load.ts';
 
 /** Flags by which drivers of browsers switch off that hidden tabs are held back. */
@@ -74,9 +75,6 @@ function showsPrompt(shell: string, output: string): boolean {
   return text.endsWith('$') && text.includes(output);
 }
 
-/** In the page. The service worker stores index.html last. */
-const hasOfflineCopy = async (): Promise<boolean> => (await caches.match('index.html')) !== undefined;
-
 function tabOf(page: Page, profile: string, url: string, served: readonly ServedFile[]): PlainTab {
   const used = (): number => processorSeconds(processesOf(profile));
   const prompt = async (output = ''): Promise<void> => {
@@ -91,7 +89,9 @@ function tabOf(page: Page, profile: string, url: string, served: readonly Served
     prompt,
     type: (line) => page.type(`${SHELL} .xterm-helper-textarea`, line),
     enter: (output) => page.keyboard.press('Enter').then(() => prompt(output)),
-    offlineCopy: () => until('the offline copy', () => sleep(1_000).then(() => page.evaluate(hasOfflineCopy))),
+    async offlineCopy() {
+      await until('the offline copy', () => sleep(1_000).then(() => page.evaluate(hasOfflineCopy)));
+    },
     async boot(query, line) {
       const before = used();
       await (query === undefined ? page.reload() : page.goto(new URL(query, url).href));

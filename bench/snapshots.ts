@@ -71,7 +71,7 @@ async function withPods({ boot, sh }: PlainTab, query: string): Promise<void> {
 
 /** A build without snapshots has only the reload to compare with. */
 export async function snapshotFigures(tab: PlainTab): Promise<Figures> {
-  const { page, boot, sh } = tab;
+  const { page, boot } = tab;
   await withPods(tab, '');
   const reload = async (): Promise<Figures> => ({ 'reload, s': (await boot(undefined, 'kubectl get nodes')).real });
   if (!(await page.evaluate(() => 'snapshots' in lab))) return reload();

@@ -7,7 +7,7 @@ import { deploy, FIRST_COMMAND, withWorkers } from './commands.ts';
 import { electionFigures, putFigures } from './etcd.ts';
 import { firstMinuteFigures } from './first-minute.ts';
 import { withFirstScreen } from './first-screen.ts';
-import { corePercent, pageMiB, untilQuiet } from './load.ts';
+import { corePercent, pageMiB, SHRINKS_WITHIN_MS, untilQuiet } from './load.ts';
 import { podMemoryFigures, undoMemoryFigures } from './memory.ts';
 import { pageCpuFigures } from './page-cpu.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
@@ -20,7 +20,7 @@ import { weightAtFirstAnswer } from '../tests/page/ui/start/download-size.ts';
 const REQUESTS = 3_000;
 /** Three rounds of the nodes' Leases. */
 const IDLE_SECONDS = 30;
-/** After a boot or a switch of tabs, the browser compiles code and collects garbage for a while. */
+/** After a switch of tabs, the browser compiles code and collects garbage for a while. */
 const SETTLE_MS = 20_000;
 const BETWEEN_RELOADS_MS = 6_000;
 const FLOOD_SECONDS = 30;
@@ -80,7 +80,7 @@ async function idle(tab: PlainTab, seconds = IDLE_SECONDS): Promise<Figures> {
   await page.bringToFront();
   await untilQuiet(profile);
   await tab.boot(withWorkers(3));
-  await sleep(SETTLE_MS);
+  await sleep(SHRINKS_WITHIN_MS);
   const seen = await corePercent(profile, seconds * 1_000);
   const memory = pageMiB(profile);
   await other.bringToFront();

@@ -6,7 +6,7 @@ import { MIRRORS, type Mirror } from '../../scripts/testing/tests-of.mjs';
 const WITHOUT_SUBJECT = ['tests/page/journey.test.ts', 'tests/simulation/tutorials/', 'tests/simulation/shared-clusters.test.ts'];
 
 const SOURCE_ENDINGS = ['.ts', '.svelte.ts', '.svelte', '.mjs'];
-const OUTSIDE_SRC = /^(scripts|workers)\//;
+const OUTSIDE_SRC = /^(bench|scripts|workers)\//;
 
 function missingSubject(pathInMirror: string, mirror: Mirror, sources: readonly string[]): string | undefined {
   const folder = posix.dirname(OUTSIDE_SRC.test(pathInMirror) ? pathInMirror : `src/${pathInMirror}`);

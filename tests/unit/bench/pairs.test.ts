@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
+import type { Build, Together } from '../../../bench/benchmark.ts';
 import { runPair } from '../../../bench/pairs.ts';
 
-const buildNamed = (name) => ({ site: () => name, simulator: () => name });
+const buildNamed = (name: string) => ({ site: () => name, simulator: () => name });
 const BUILDS = [buildNamed('new'), buildNamed('older')] as const;
 
 /** Two phases, which take the new build longer. */
-function twoPhases(log, isSimultaneous, failing = '') {
-  async function runBuild(build, together) {
+function twoPhases(log: string[], isSimultaneous: boolean, failing = '') {
+  async function runBuild(build: Build, together: Together) {
     const name = build.site();
     for (const phase of [1, 2]) {
       await together();

@@ -9,7 +9,7 @@ it.each([
   const trace = createTrace(true, (stage) => ({ traceparent: '', end: () => void ended.push(stage) }));
   await expect(async () => run(trace, 'a', () => JSON.parse('{'))).rejects.toThrow(SyntaxError);
   expect(trace.decision.refusedAt).toBe('a');
-  expect([await run(trace, 'a', () => 1), await run(undefined, 'b', () => 2)]).toEqual([1, 2]);
+  expect([await run(trace, 'a', async () => 1), await run(undefined, 'b', async () => 2)]).toEqual([1, 2]);
   expect([trace.decision, ended]).toEqual([{ stages: ['a'], changes: {}, isDryRun: true }, ['a', 'a']]);
 });
 
