@@ -6,7 +6,7 @@ import type { WorkerEntry } from '#host/browser';
 import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { createCodeCache } from './code-cache.ts';
-import { staggeredStarts } from './staggered-starts.ts';
+import { STAGGERED_CORES_MAX, staggeredStarts } from './staggered-starts.ts';
 import type { StartWorker } from './start-worker.ts';
 
 /** The timeout of each attempt to start a worker, counted from when its files have been downloaded. */
@@ -116,6 +116,7 @@ export function siteWorkers(idle: Promise<void>, needsCopies: Promise<void>): St
   const isSandboxed = window.origin === 'null';
   const { copyOf, answer } = createCodeCache(idle, needsCopies);
   const cachesCompiledCode = !isSandboxed && navigator.userAgent.includes('Chrome/');
+  const takesTurns = cachesCompiledCode && navigator.hardwareConcurrency <= STAGGERED_CORES_MAX;
   const inTurn = staggeredStarts<SiteWorker>();
 
   /** Starts a worker from a blob. Such a worker can't be a module, so a classic script imports the entry dynamically. */
@@ -127,7 +128,7 @@ export function siteWorkers(idle: Promise<void>, needsCopies: Promise<void>): St
   return (entry, name) => {
     const url = entries[entry].href;
     const start = () => (isSandboxed ? fromBlob(url, name) : new Worker(url, { type: 'module', name }));
-    const sharesCode = cachesCompiledCode && entry !== 'clock' && entry !== 'memory-disks';
+    const sharesCode = takesTurns && entry !== 'clock' && entry !== 'memory-disks';
     const worker = (
       sharesCode ? inTurn((mayLoad) => new SiteWorker(url, () => mayLoad.then(start), copyOf)) : new SiteWorker(url, start, copyOf)
     ) as Worker;

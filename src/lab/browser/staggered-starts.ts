@@ -3,6 +3,8 @@
  * write the same cache entries. So a leader loads first, and the others wait for it.
  */
 
+/** The most CPU cores on which taking turns pays. Further cores would sit idle while the leaders load. */
+export const STAGGERED_CORES_MAX = 2;
 /**
  * How many workers of a group load one after the other. Chromium caches a downloaded file only when it runs for the second time, and the
  * third leader's load gives it time to store the entry.
