@@ -14,13 +14,22 @@ const translations: Readonly<Record<string, () => Promise<ReadonlyMap<string, st
 const englishTexts = (): Promise<ReadonlyMap<string, string>> => import('./english.ts').then(({ english }) => english);
 const fileOf = (id: string, language?: string): string => (language ? `lessons/${language}/${id}.md` : `lessons/${id}/lesson.md`);
 
+/** Matches a field of the front matter that `LessonHead` has, with its continuation lines. */
+const LISTED_FIELD = /^(?:id|number|title|question|minutes|part|lang|core|about):.*(?:\r?\n .*)*/gm;
+
+/** Cuts a built-in lesson's file down to the fields that a list shows. They're a ninth of its front matter, and YAML is slow to parse. */
+function listedFields(text: string): string {
+  const [, frontMatter = ''] = text.split(/^---/m, 2);
+  return ['---', ...(frontMatter.match(LISTED_FIELD) ?? []), '---'].join('\n');
+}
+
 /** Returns each lesson's metadata, in teaching order. A lesson without a translation falls back to English. */
 export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[]> {
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
   return PATH.map((id) => {
-    const head = readLessonHead(texts.get(id) ?? '', fileOf(id));
+    const head = readLessonHead(listedFields(texts.get(id) ?? ''), fileOf(id));
     const translation = others?.get(id);
-    return translation === undefined ? head : translateHead(head, translation, fileOf(id, language));
+    return translation === undefined ? head : translateHead(head, listedFields(translation), fileOf(id, language));
   });
 }
 

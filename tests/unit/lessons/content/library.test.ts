@@ -1,6 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { FIND_THE_FAULT, lessonHeads, lessonOf } from '#lessons';
+import { lessonFileText } from '../../../../src/lessons/content/library.ts';
+import { readLessonHead } from '../../../../src/lessons/engine/file/read-lesson.ts';
+import { translateHead } from '../../../../src/lessons/engine/file/translate.ts';
 
 const folders = readdirSync('src/lessons/content', { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && readdirSync(`src/lessons/content/${entry.name}`).includes('lesson.md'))
@@ -10,6 +13,13 @@ const folders = readdirSync('src/lessons/content', { withFileTypes: true })
 describe('the lessons of the lab', () => {
   it('are those with a folder, each once', async () => {
     expect((await lessonHeads()).map(({ id }) => id).sort()).toEqual(folders);
+  });
+
+  it.each(['en', 'de'])('are listed with what their whole front matter says, in %s', async (language) => {
+    for (const head of await lessonHeads(language)) {
+      const english = readLessonHead(await lessonFileText(head.id, 'en'), head.id);
+      expect(head).toEqual(language === 'en' ? english : translateHead(english, await lessonFileText(head.id, language), head.id));
+    }
   });
 
   it('each have a German question', async () => {
