@@ -49,9 +49,10 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
     status.mode === 'free'
       ? { ...status, labMs: status.labMs + Math.min(realNowMs() - status.realMs, FREE_RUN_MAX_MS) * status.rate }
       : status;
+  /** Takes the status after a change that the keeper makes at once. It answers calls in order, so both share one round trip. */
   const notifyAfter = async (change: Promise<void>): Promise<void> => {
-    await rejectIfWorkerMissing(change);
-    takeStatus(await keeper.status());
+    const [, fresh] = await rejectIfWorkerMissing(Promise.all([change, keeper.status()]));
+    takeStatus(fresh);
   };
   const syncFastForward = (): Promise<void> =>
     notifyAfter(keeper.setFastForward([...clients].some(({ isFastForwarding }) => isFastForwarding)));
@@ -85,7 +86,10 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
           client.isHeld = isHeld;
           return syncHeld();
         },
-        step: (ms: number): Promise<void> => notifyAfter(keeper.step(ms)),
+        async step(ms: number): Promise<void> {
+          await rejectIfWorkerMissing(keeper.step(ms));
+          takeStatus(await keeper.status());
+        },
         status: (): TimeStatus => own(statusNow()),
         onStatus: (listener: (status: TimeStatus) => void): void => void (client.onStatus = (reported) => listener(own(reported))),
         onRate: (listener: (rate: number) => void): void => void (client.onRate = listener),
