@@ -120,7 +120,8 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       const peer = byAddress(address);
       if (!peer) continue;
       peer.links.delete(machine.boot.address);
-      void peer.remote.disconnect(machine.boot.address);
+      // Wait a moment, because a cluster's machines usually stop together, and then none has to be told.
+      queueMicrotask(() => void (peer.endReason ?? peer.remote.disconnect(machine.boot.address)));
     }
   };
   const die = (name: string, worker: Worker, reason: string): void => {
