@@ -14,7 +14,7 @@ import {
   scoped,
 } from '#ui';
 import type { PageParameters, MountedPage } from '#ui';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { attemptsIn, claim, valuesIn } from './browser-storage.ts';
 
 const EXAM = 'tabernetes-exam';
@@ -71,6 +71,8 @@ export function lessonsOf(
         ...lessonLabs({ workers, prepared, ...page.labOptions }, embed),
       });
       onLoad?.(classroom);
+      // Request the lessons' texts ahead of the lesson view's many files, because a lesson's cluster can't start without its text.
+      if (!embed && !task && parameters.panels.includes('lesson')) void ignoreFailure(course.heads(), 'opening a lesson reports it');
       await page.teach(course);
       return course;
     },
