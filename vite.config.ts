@@ -90,6 +90,13 @@ function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: P
 const LAB_PARTS = /src[\\/](lab[\\/](index|fetch|file|browser[\\/]prepared-clusters)|os[\\/]host[\\/]browser[\\/]index)\.ts$/;
 const MAP_PARTS =
   /src[\\/]ui[\\/].*[\\/](cluster-headline|legend|links|other-actors|pod-lines|undo-verbs|typed-commands|command-tracker)\.svelte(\.ts)?$/;
+/** The small modules that the first screen loads with its terminal, and for the commands that are typed there. */
+const TERMINAL_PARTS =
+  /src[\\/]ui[\\/].*[\\/](session-parts|terminal-mark|table-width|refused-styles|changing-commands|not-run\.svelte|unfinished-store|question|en[\\/]saving)\.ts$/;
+/** The small modules that the course's views share. Each of those views loads the lesson engine too. */
+const COURSE_PARTS =
+  /src[\\/]ui[\\/].*[\\/](assigned|assignment-view|path-view|solved-faults|open-task|quiz[\\/]questions|teach-links|storage-warning)\.(svelte|ts)/;
+const STEP_PARTS = /src[\\/]ui[\\/]features[\\/]course[\\/]steps[\\/]/;
 
 export default defineConfig({
   base: './',
@@ -126,6 +133,9 @@ export default defineConfig({
             { name: 'index', tags: ['$initial'] },
             { name: 'lab', test: LAB_PARTS },
             { name: 'map-parts', test: MAP_PARTS },
+            { name: 'terminal-parts', test: TERMINAL_PARTS },
+            { name: 'course-parts', test: COURSE_PARTS, includeDependenciesRecursively: false },
+            { name: 'step-parts', test: STEP_PARTS, minShareCount: 2, includeDependenciesRecursively: false },
           ],
         },
       },
