@@ -149,8 +149,10 @@ export class Path {
     const { mark } = this;
     const key = `${request.resource}/${request.name}`;
     const created = request.verb === 'create' && this.#known.has(request.name) ? new Set(mark.created).add(key) : mark.created;
-    const step = mark.step - (endWallMsOf(span) <= this.#stepFromMs ? 1 : 0);
-    const isSetup = endWallMsOf(span) <= this.#fromMs;
+    // A check can see a write, and open the next step, before the request has ended.
+    const isBefore = (ms: number): boolean => span.wallMs < ms || endWallMsOf(span) <= ms;
+    const step = mark.step - (isBefore(this.#stepFromMs) ? 1 : 0);
+    const isSetup = isBefore(this.#fromMs);
     const own = objectKey(request);
     const isOwn =
       request.verb === 'create' &&
