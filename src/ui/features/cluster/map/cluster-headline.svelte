@@ -19,7 +19,10 @@
     faults: lab.faults,
     nodes: lab.nodes.all,
     pods: lab.pods.all,
-    leases,
+    // A getter, so that a healthy cluster's headline doesn't depend on the clock or on each Lease renewal.
+    get leases() {
+      return leases;
+    },
   });
   const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline(facts));
   /** The extra kinds to diagnose. Services need an extra watch, so they're skipped while the cluster has only system pods. */
