@@ -12,7 +12,6 @@ import type { OpenExtraLabs, Views } from './state/context.ts';
 import type { Course, ValueStore } from '#lessons';
 import { loadLesson } from './app/shell/views.ts';
 import Page from './app/page.svelte';
-import { memberMachines } from './model/etcd-reach.ts';
 import { enableFormsInSandbox } from './app/shell/sandboxed-forms.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
 import { asCommands, linesToRun, type JoinedCluster, type LinesToRun } from './app/shell/lines-to-run.ts';
@@ -180,7 +179,7 @@ export function mountPage(
         storage.attach(attached),
         attached.on('show', ({ view, url = '' }) => (view === 'browser' ? router.browse(url) : router.go(view))),
         trace.attach(attached, () => balancerName(lab.machines.values())),
-        messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
+        messages.attach(attached, lab.machines, () => lab.etcdMemberNames),
       );
       lab.attach(attached);
       // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
