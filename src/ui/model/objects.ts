@@ -65,7 +65,15 @@ export function nodeStatusLabels({ spec, status }: NodeObject): readonly string[
 /** A pod's overall health. `bad` needs attention, and `done` has completed successfully. */
 export type PodTone = 'ready' | 'waiting' | 'bad' | 'done';
 
+/** A pod object never changes, and laying out the map and diagnosing ask for its tone dozens of times. */
+const tones = new WeakMap<PodObject, PodTone>();
+
 export function podTone(pod: PodObject): PodTone {
+  if (!tones.has(pod)) tones.set(pod, computeTone(pod));
+  return tones.get(pod)!;
+}
+
+function computeTone(pod: PodObject): PodTone {
   const status = podStatusLabel(pod);
   if (/BackOff|Err|Failed|Unknown|OOMKilled|Evicted/.test(status)) return 'bad';
   if (status !== 'Terminating' && initAndAppStatuses(pod.status).some((each) => isCrashLooping(pod, each))) return 'bad';
