@@ -42,6 +42,12 @@ function asset(name: string): Promise<string> {
   return text === undefined ? Promise.reject(new Error(`no asset ${name}`)) : Promise.resolve(text);
 }
 
+/** Keeps lab time from passing during real work. Unlike with `outsideTime` alone, the work also finishes if the simulation isn't running. */
+function holdingTime<T>(simulation: Simulation, work: Promise<T>): Promise<T> {
+  void simulation.outsideTime(() => Promise.allSettled([work]));
+  return work;
+}
+
 /** A simulated lab, together with the simulation that advances its time. */
 export interface SimulatedLab {
   readonly lab: Lab;
@@ -94,7 +100,10 @@ export async function simulatedLab(
     requestFile,
     course: course && { ...course, read: (part) => simulation.outsideTime(async () => await course.read(part)) },
     fetchThrough: labFetch,
-    file: labFile,
+    file: {
+      write: (values) => holdingTime(simulation, labFile.write(values)),
+      read: (file) => holdingTime(simulation, labFile.read(file)),
+    },
   });
   const settle = <T>(promise: Promise<T>, limitMs = 120_000, what = 'the lab'): Promise<T> => simulation.settle(promise, limitMs, what);
   return { lab, simulation, time, settle, run: (line, limitMs) => settle(lab.run(line), limitMs, line) };

@@ -31,3 +31,11 @@ test('a machine that was off when its cluster was saved is off after loading', a
   expect((await lab.machines.list()).filter(({ power }) => power === 'off').map(({ name }) => name)).toEqual(['worker-1']);
   lab.close();
 });
+
+test('no lab time passes while a file is compressed, however long the computer takes', async () => {
+  const { lab, settle, simulation } = await resumedCluster('saved at once', { workers: 1 });
+  const startMs = simulation.nowMs;
+  await settle(lab.save());
+  expect(simulation.nowMs - startMs).toBeLessThan(50);
+  lab.close();
+});
