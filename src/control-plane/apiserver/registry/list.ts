@@ -147,11 +147,12 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   }
 }
 
-/** Builds the list from the items' cached JSON. As in a real server's PodList, the items omit kind and apiVersion. */
+/** Builds the list from the items' cached JSON. As on a real server, only a custom resource's items have their kind and apiVersion. */
 export function listJson({ kind, metadata, items }: ListResult): string {
   const head = `{"kind":"${kind.kind}","apiVersion":"${apiVersionOf(kind)}",`;
   const parts = items.map((version) => {
     const json = version.json();
+    if (kind.ownSchema) return json;
     return json.startsWith(head)
       ? `{${json.slice(head.length)}`
       : formatJson({ ...(version.object as KubeObject), kind: undefined, apiVersion: undefined });

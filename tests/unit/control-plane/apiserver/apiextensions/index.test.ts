@@ -217,6 +217,14 @@ describe('a custom resource', () => {
     expect(json.rows[0].cells.slice(0, 2)).toEqual(['sample', 'a@example.com']);
   });
 
+  it.each(['v1', 'v1beta1'])('has its kind and apiVersion in a list of %s, from etcd and from the cache', async (version) => {
+    await post(lab, operators, operator('sample'));
+    for (const query of ['', '?limit=5']) {
+      const { json } = await lab.ask({ path: operators.replace('v1', version) + query });
+      expect(json.items).toMatchObject([{ apiVersion: `stable.example.com/${version}`, kind: 'Operator' }]);
+    }
+  });
+
   it('is served in every version, with a warning in a deprecated one', async () => {
     await post(lab, operators, operator('sample'));
     const { json, headers } = await lab.ask({ path: operators.replace('v1', 'v1beta1') });
