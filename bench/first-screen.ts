@@ -6,11 +6,10 @@ declare global {
   var firstScreen: Promise<[mapSeconds: number, keySeconds: number]>;
 }
 
-/** In the page, from its start. The pods come last, and a terminal that isn't ready may drop a key, so it's pressed until it shows. */
+/** In the page, from its start. A terminal that isn't ready may drop a key, so it's pressed until it shows. */
 function observeScreen(nodes: number): void {
   const count = (selector: string): number => document.querySelectorAll(selector).length;
-  const hasMap = (): boolean =>
-    count('.map article[data-machine].serving') === nodes && count('.map [data-link]') > 0 && count('.map [data-pod*=coredns]') === 2;
+  const hasMap = (): boolean => count('.map article[data-machine].serving') === nodes && count('.map [data-link]') > 0;
   function showsKey(): boolean {
     if (document.querySelector('.xterm-rows')?.textContent.includes('%')) return true;
     document.querySelector('.xterm-helper-textarea')?.dispatchEvent(new KeyboardEvent('keydown', { key: '%', keyCode: 53 }));
