@@ -1,6 +1,7 @@
 /** Appends a file tree's changes to a journal, and replaces the journal with the whole tree when it grows too long. */
 import type { Records } from './disk.ts';
-import { isWithin, type FileTree, type Node } from './file-tree.ts';
+import type { FileTree, Node } from './file-tree.ts';
+import { isWithin } from './paths.ts';
 import { changesIn, JOURNAL, journalOf, nodeIn, nodesOf, replay, storedOf, type Change, journalKey } from './stored-files.ts';
 
 /** The estimated overhead per path and per record, in characters. A journal may reach twice its tree's size plus `slack`. */

@@ -16,6 +16,7 @@ import {
   type Files,
   type FileStat,
 } from './files.ts';
+import { cleanPath, isWithin, parentOf, pathParts } from './paths.ts';
 
 /** A file, a directory or a link, as stored. */
 export type Node = { mode: number; modifiedMs: number } & FileOwner &
@@ -36,27 +37,6 @@ const DIRECTORY_CACHE_MAX = 1_024;
 
 /** The disk overhead of each file, directory or link. */
 export const ENTRY_BYTES = 512;
-
-/** Splits an absolute path; `.` and `..` are resolved. */
-export function pathParts(path: string): string[] {
-  const parts: string[] = [];
-  for (const part of path.split('/')) {
-    if (part === '' || part === '.') continue;
-    if (part === '..') parts.pop();
-    else parts.push(part);
-  }
-  return parts;
-}
-
-/** An absolute path without `.`, `..` and needless slashes. */
-export const cleanPath = (path: string): string => (/^(?!\/)|\/\.{0,2}(?:\/|$)/.test(path) ? `/${pathParts(path).join('/')}` : path);
-
-/** Whether a clean path is `directory` or lies below it. */
-export const isWithin = (path: string, directory: string): boolean =>
-  path.startsWith(directory) && (path.length === directory.length || path[directory.length] === '/' || directory === '/');
-
-/** The directory that holds a clean path. */
-export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** Throws the errors of rename(2) for incompatible file types, or for moving a directory into itself. */
 export function demandMovable(from: string, moved: Node['kind'], to: string, replaced: Node['kind'] | undefined): void {

@@ -2,7 +2,8 @@
  * Resolves the symbolic links that a container creates. They're stored in its writable layer, but can point to the image's files or into a
  * mount.
  */
-import { cleanPath, MAX_LINKS, type FileTree } from './file-tree.ts';
+import { MAX_LINKS, type FileTree } from './file-tree.ts';
+import { cleanPath } from './paths.ts';
 import {
   FileError,
   type AppendOptions,

@@ -7,7 +7,7 @@ import type { NetworkMount } from '../machine/kernel.ts';
 import type { Kernel, Process } from '../machine/process.ts';
 import { lookUp } from '../network/dns.ts';
 import { createRpcClient, RpcError, type RpcClient } from '../network/rpc.ts';
-import { isWithin } from './file-tree.ts';
+import { isWithin } from './paths.ts';
 import { FileError, type Files } from './files.ts';
 import {
   applyNfsEntry,

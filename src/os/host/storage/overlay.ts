@@ -3,17 +3,8 @@
  * overlayfs and bind mounts do. The writable layer is kept in memory, and is discarded with the container.
  */
 import type { Stop } from '../machine/clock.ts';
-import {
-  cleanPath,
-  createFileTree,
-  demandMovable,
-  isWithin,
-  parentOf,
-  pathParts,
-  ENTRY_BYTES,
-  spaceOf,
-  type FileTree,
-} from './file-tree.ts';
+import { createFileTree, demandMovable, ENTRY_BYTES, spaceOf, type FileTree } from './file-tree.ts';
+import { cleanPath, isWithin, parentOf, pathParts } from './paths.ts';
 import {
   FileError,
   type AppendOptions,

@@ -4,7 +4,8 @@
  */
 import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { DiskImage } from './disk-image.ts';
-import { createFileTree, pathParts, type FileTree, type Node } from './file-tree.ts';
+import { createFileTree, type FileTree, type Node } from './file-tree.ts';
+import { pathParts } from './paths.ts';
 import type { Backing } from './files.ts';
 
 /** The name of the record set that holds the files. */

@@ -1,5 +1,5 @@
 /** Enforces a user's file permissions as in path_resolution(7), and makes that user the owner of new files. */
-import { cleanPath, pathParts } from './file-tree.ts';
+import { cleanPath, pathParts } from './paths.ts';
 import {
   FileError,
   type AppendOptions,
