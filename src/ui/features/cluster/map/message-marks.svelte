@@ -20,11 +20,6 @@
   const isPaused = $derived(lab.clock.status.rate === 0);
   /** Returns a mark's size in pixels. It grows logarithmically with the number of network frames, up to a limit. */
   const size = (frames: number): number => Math.round(6 + Math.min(8, Math.log2(frames + 1)));
-  /** Sizes and centers a mark. With a custom property instead, the browser would redo a mark's whole cascade each time that it moves. */
-  function boxOf({ frames }: Mark): string {
-    const px = size(frames);
-    return `left: ${px / -2}px; top: ${px / -2}px; width: ${px}px; height: ${px}px`;
-  }
   /** With reduced motion, a mark stays at this keyframe. It's off center, so that a message and its reply don't overlap. */
   const STILL_STEP = 5;
   const reducedMotion = new MediaQuery('(prefers-reduced-motion: reduce)');
@@ -85,7 +80,8 @@
   {#each messages.marks as mark (mark.id)}
     {@const link = linkOf.get(mark.link)}
     {@const path = link?.path}
-    {#if path}<i class:reply={mark.isBack === (link?.sender === link?.a)} style={boxOf(mark)} {@attach travel(path, mark)}></i>{/if}
+    {#if path}<i class:reply={mark.isBack === (link?.sender === link?.a)} style:--size="{size(mark.frames)}px" {@attach travel(path, mark)}
+      ></i>{/if}
   {/each}
   {#each messages.slowMarks as mark, place (place)}
     {@const link = linkOf.get(mark.link)}
@@ -94,7 +90,7 @@
       <i
         class="slow"
         class:reply={mark.isBack === (link.sender === link.a)}
-        style={boxOf(mark)}
+        style:--size="{size(mark.frames)}px"
         style:transform={places[stopIn(places)]!.transform}
       ></i>
     {/if}
@@ -108,6 +104,10 @@
   }
   i {
     position: absolute;
+    left: calc(var(--size) / -2);
+    top: calc(var(--size) / -2);
+    width: var(--size);
+    height: var(--size);
     border: 1.5px solid var(--accent);
     border-radius: 50%;
     background: var(--accent);
