@@ -13,6 +13,7 @@ import {
 import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
+import { ignoreFailure } from '#stdlib';
 import { simulatedDataCentre } from './data-centre.ts';
 import { createNodeTurns } from './node-turns.ts';
 import { SimulatedTime } from './simulated-time.ts';
@@ -44,7 +45,7 @@ function asset(name: string): Promise<string> {
 
 /** Keeps lab time from passing during real work. Unlike with `outsideTime` alone, the work also finishes if the simulation isn't running. */
 function holdingTime<T>(simulation: Simulation, work: Promise<T>): Promise<T> {
-  void simulation.outsideTime(() => Promise.allSettled([work]));
+  void simulation.outsideTime(() => ignoreFailure(work, 'the caller gets the error'));
   return work;
 }
 
