@@ -37,8 +37,8 @@ function bearerToken(headers: HeaderPairs): string {
   return scheme.toLowerCase() === 'bearer' ? token : '';
 }
 
-function withGroup({ name, uid, groups, extra }: User, group: string): User {
-  return { name, uid, groups: groups.includes(group) ? groups : [...groups, group], extra };
+function withGroup(user: User, group: string): User {
+  return user.groups.includes(group) ? user : { ...user, groups: [...user.groups, group] };
 }
 
 /** Returns the user of the request's own credentials, ignoring the X-Bridge-Identity header. Throws 401. */
@@ -53,7 +53,7 @@ export function directUser(core: Core, headers: HeaderPairs, peer: Peer | undefi
   }
   // An expired or untrusted certificate is rejected, not treated as anonymous.
   if (!core.config.anonymous || peer?.certificateProblem !== undefined) throw unauthorized();
-  return withGroup({ name: 'system:anonymous', groups: [] }, 'system:unauthenticated');
+  return { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 }
 
 /** Returns the request's user. Throws 401, or 403 if the caller isn't allowed to act for a bridge client. */
