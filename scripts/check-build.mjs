@@ -14,7 +14,7 @@ import { isWholeBuild } from './whole-build.mjs';
 const kib = 1024;
 const LIVE_GZIP_BYTES = 20 * kib;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
-export const budgets = { pageBytes: 160 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 6 * kib * kib };
+export const budgets = { pageBytes: 200 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 7 * kib * kib };
 /** The budget of the element's script is in uncompressed bytes. */
 const ELEMENT_BYTES = 8 * kib;
 

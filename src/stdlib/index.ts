@@ -68,6 +68,5 @@ export { parseGoBool, parseGoDecimal, StrconvError } from './strconv.ts';
 export { characterWidth, textWidth, truncateToWidth } from './text-width.ts';
 export { timeZoneNamed, type TimeZone } from './time-zones.ts';
 export { dateAndTime, fileNameTime, gnuFullTime, goLogTime, isoNanoseconds, isoSeconds, timeOfDay } from './timestamps.ts';
-export { splitUrl, type UrlParts } from './url.ts';
-export { hostOfUrl } from './url-host.ts';
+export { hostOfUrl, splitUrl, type UrlParts } from './url.ts';
 export { sendNumbered, serveNumbered } from './numbered-calls.ts';

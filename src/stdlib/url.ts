@@ -29,3 +29,6 @@ export function splitUrl(url: string, refuse: (reason: string) => never): UrlPar
   const hostname = host.slice(0, host.length - port.length).replace(/^\[(.*)\]$/, '$1');
   return { scheme: scheme.toLowerCase(), userinfo, host, hostname, port: port.slice(1), path, opaque, query, fragment };
 }
+
+/** Returns the host of a URL, without throwing if the learner has mistyped it. */
+export const hostOfUrl = (url: string): string => url.replace(/^\w+:\/\/|[:/].*/g, '');

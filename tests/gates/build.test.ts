@@ -58,13 +58,13 @@ describe('a build', () => {
     expect(readyBytes).toBe(page!.bytes + late + machine!.ownBytes + node!.ownBytes + c!);
   });
 
-  test('of more than 6 MiB is refused, whatever kind of file makes it so', () => {
-    const { problems } = buildWith({ 'assets/large.txt': randomBytes(6 * 1024 * 1024).toString('base64') });
+  test('of more than 7 MiB is refused, whatever kind of file makes it so', () => {
+    const { problems } = buildWith({ 'assets/large.txt': randomBytes(7 * 1024 * 1024).toString('base64') });
     expect(problems).toEqual([expect.stringContaining('the whole build has')]);
   });
 
-  test('may exceed 6 MiB with its pictures for link previews, which are not kept for offline use', () => {
-    expect(buildWith({ 'lessons/request.png': randomBytes(6 * 1024 * 1024).toString('base64') }).problems).toEqual([]);
+  test('may exceed 7 MiB with its pictures for link previews, which are not kept for offline use', () => {
+    expect(buildWith({ 'lessons/request.png': randomBytes(7 * 1024 * 1024).toString('base64') }).problems).toEqual([]);
   });
 
   test('whose worker is too large in two files of its own is refused, and is not when another shares one of them', () => {

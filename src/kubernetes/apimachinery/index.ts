@@ -44,4 +44,3 @@ export {
 } from './cel/index.ts';
 export { estimateCost as estimateCelCost } from './cel/cost.ts';
 export * from './simulated-condition.ts';
-export * from './simulated-images.ts';

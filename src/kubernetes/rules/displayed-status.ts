@@ -1,7 +1,7 @@
-/** The STATUS column of `kubectl get pods`, which the page shows too. */
+/** The READY, STATUS and RESTARTS columns of `kubectl get pods`, which the page shows too. */
 import { findCondition, isConditionTrue } from '#apimachinery';
 import { isPodReady, isPodTerminal } from './conditions.ts';
-import { sidecarsOf } from './sidecars.ts';
+import { longRunningContainers, sidecarsOf } from './containers.ts';
 import type { ContainerStatus, Pod } from './types.ts';
 
 /** The container statuses from which the READY, STATUS and RESTARTS columns are computed. */
@@ -16,9 +16,9 @@ interface RowStatuses {
   readonly apps: readonly ContainerStatus[];
 }
 
-export const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
+const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
 
-export function rowStatusesOf(pod: Pod): RowStatuses {
+function rowStatusesOf(pod: Pod): RowStatuses {
   const all = pod.status?.initContainerStatuses ?? [];
   const isSidecar = (status: ContainerStatus): boolean => sidecarsOf(pod.spec).some(({ name }) => name === status.name);
   const blocker = all.find((status) => !hasSucceeded(status) && !(status.started && isSidecar(status)));
@@ -34,7 +34,7 @@ function exitText({ state }: ContainerStatus): string | undefined {
 }
 
 const whyNotRunning = (status: ContainerStatus): string | undefined => status.state?.waiting?.reason || exitText(status);
-export const isServing = (status: ContainerStatus): boolean => status.ready && Boolean(status.state?.running) && !whyNotRunning(status);
+const isServing = (status: ContainerStatus): boolean => status.ready && Boolean(status.state?.running) && !whyNotRunning(status);
 
 function deletionText(pod: Pod): string | undefined {
   if (!pod.metadata.deletionTimestamp) return undefined;
@@ -61,4 +61,21 @@ export function podStatusText(pod: Pod): string {
   if (text !== 'Completed' || !rowStatuses.apps.some(isServing)) return text;
   // One container has completed while another is still serving, so don't show the pod as Completed.
   return isPodReady(pod) ? 'Running' : 'NotReady';
+}
+
+/** Returns how many of a pod's app containers and sidecars are ready, such as `1/2`. */
+export function readyText(pod: Pod): string {
+  const { sidecars, apps } = rowStatusesOf(pod);
+  const readySidecars = sidecars.filter((status) => status.started && status.ready && !hasSucceeded(status));
+  return `${apps.filter(isServing).length + readySidecars.length}/${longRunningContainers(pod.spec).length}`;
+}
+
+/** Counts the restarts of a pod's init containers while it's initializing, and afterward those of its app containers and sidecars. */
+export function restartsOf(pod: Pod): { readonly count: number; readonly exitTimes: readonly string[] } {
+  const { isInitializing, inits, sidecars, apps } = rowStatusesOf(pod);
+  const counted = isInitializing ? inits : [...sidecars, ...apps];
+  return {
+    count: counted.reduce((sum, { restartCount }) => sum + (restartCount ?? 0), 0),
+    exitTimes: counted.flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? []),
+  };
 }

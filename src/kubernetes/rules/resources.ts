@@ -1,6 +1,6 @@
 /** Sums a pod's requests and limits (k8s.io/component-helpers/resource). It reads the spec, and not what a pending resize has applied. */
 import { addQuantity, compareQuantity, milliValue, parseQuantity, quantityValue, type Quantity } from '#apimachinery';
-import { isSidecar } from './sidecars.ts';
+import { isSidecar } from './containers.ts';
 import type { Container, PodSpec } from './types.ts';
 
 type Side = 'requests' | 'limits';

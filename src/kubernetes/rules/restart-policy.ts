@@ -1,6 +1,6 @@
 /** Decides whether a container restarts. Its `restartPolicyRules` come first, then its own `restartPolicy`, and then its pod's. */
 import { isPodTerminal } from './conditions.ts';
-import { isSidecar } from './sidecars.ts';
+import { isSidecar } from './containers.ts';
 
 interface Container {
   readonly name: string;

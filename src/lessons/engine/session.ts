@@ -1,9 +1,9 @@
 /**
- * Runs one lesson on its cluster. After its start (session-start.ts), it opens each step, and evaluates the checks on cluster events. When a
- * snapshot is restored, it restores its own state too. It renders nothing: the UI reads `state` after each `onChange`.
+ * Runs one lesson on its cluster. It plays the setup or resumes an attempt, opens each step, and evaluates the checks on cluster events.
+ * When a snapshot is restored, it restores its own state too. It renders nothing: the UI reads `state` after each `onChange`.
  */
 import type { ClusterSpec } from '#spec';
-import { ignoreFailure } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
 import { type Check, type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
 import { Observer } from './observer.ts';
@@ -13,19 +13,18 @@ import { atPreparingRate } from './play.ts';
 import { Player } from './player.ts';
 import { SessionLife } from './session-life.ts';
 import { markFrom, SessionSnapshots, storedFrom, type LessonSnapshot, type SessionMark, type StoredMark } from './session-snapshots.ts';
-import { SessionStart } from './session-start.ts';
 import type { Beginning, PassedStep, SessionOptions, SessionState, YourTurnResult } from './session-state.ts';
 import { isReadyIn, sessionValue, textIn } from './session-values.ts';
 import { followVisitors } from './session-visitors.ts';
-import { untilListed } from './set-up.ts';
+import { followKinds, setUpLesson, untilListed } from './set-up.ts';
 import { StepRun } from './step-run.ts';
 import type { Values } from './values.ts';
-import { RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './waits.ts';
+import { PASSED_AGAIN_WITHIN_MS, RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './waits.ts';
 import { isInterim } from './findings/finding.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
-import { callsOf, isAttempt } from './command-lines/calls.ts';
+import { callsOf, isAttempt, onlyReads } from './command-lines/calls.ts';
 
 export class LessonSession {
   readonly lesson: Lesson;
@@ -44,8 +43,11 @@ export class LessonSession {
   readonly #observer: Observer;
   readonly #waits: Waits;
   readonly #snapshots: SessionSnapshots;
-  readonly #start: SessionStart;
   readonly #unsubscribe: () => void;
+  #from: Beginning = { step: 0, passed: [] };
+  /** The error that ended `begin`, if any. */
+  #problem = '';
+  #settingUp: Promise<void> | undefined;
   #passed: readonly PassedStep[] = [];
   #run: StepRun;
   #yourTurnResult: YourTurnResult | undefined;
@@ -83,17 +85,6 @@ export class LessonSession {
       onChange: () => options.onChange(),
     });
     this.life = new SessionLife(options.lesson.id, options.lab.time);
-    const parts = { life: this.life, observer: this.#observer, waits: this.#waits, player: this.#player, snapshots: this.#snapshots };
-    this.#start = new SessionStart(options, parts, {
-      passed: () => this.#passed,
-      setPassed: (passed) => void (this.#passed = passed),
-      hasStep: () => this.#step !== undefined,
-      textOf: this.textOf,
-      open: () => this.#open(),
-      goBack: (mark, wallMs) => this.#goBack(mark, wallMs),
-      solve: () => this.solve(),
-      untilStepOpens: () => this.untilStepOpens(),
-    });
     this.#unsubscribe = options.lab.on('change', ({ machine }) => {
       if (this.#run.isAttempted || (machine && hasBackgroundJob(this.lesson, this.#passed.length))) return;
       // A change to the cluster counts as an attempt at the step. The exception is while a snapshot is being taken, because that emits
@@ -133,7 +124,7 @@ export class LessonSession {
     const snapshot = this.life.now;
     return {
       phase: this.#reopenings > 0 ? 'preparing' : snapshot.value.phase,
-      problem: this.#start.problem,
+      problem: this.#problem,
       step: this.#passed.length,
       passed: this.#passed,
       ...(this.#run.answer !== undefined && { answer: this.#run.answer }),
@@ -151,7 +142,7 @@ export class LessonSession {
 
   /** The index of the step at which the session starts. */
   get firstStep(): number {
-    return this.#start.from.step;
+    return this.#from.step;
   }
 
   /** Returns the snapshots that the session has taken before steps and buttons since the last call. */
@@ -171,9 +162,86 @@ export class LessonSession {
   /**
    * Waits for the cluster, runs the lesson's setup, and opens the starting step. With `stored`, it resumes from that saved state instead.
    */
-  begin(from = this.#start.from, stored?: StoredMark): Promise<void> {
+  async begin(from = this.#from, stored?: StoredMark): Promise<void> {
     this.#addHelp(from);
-    return this.#start.begin(from, stored);
+    this.#from = from;
+    try {
+      if (stored) return await this.#resume(stored);
+      await this.setUp();
+      await this.#open();
+      if (from.step > 0) await atPreparingRate(this.#options.lab, () => this.#replay(from.step));
+      await this.#snapshots.taking;
+      this.life.send('PREPARED');
+      if (!this.#step) this.life.send('FINISHED');
+    } catch (error) {
+      if (this.life.isClosed) return;
+      this.#problem = errorMessage(error);
+      this.life.send('FAILED');
+      throw error;
+    } finally {
+      this.#options.onChange();
+    }
+  }
+
+  async #resume(mark: StoredMark): Promise<void> {
+    const { lab, lesson } = this.#options;
+    await lab.ready;
+    if (this.life.isClosed) return;
+    followKinds(lesson, this.#observer);
+    const hasOpenStep = mark.passed.length < lesson.steps.length || mark.yourTurn !== undefined;
+    this.#snapshots.skipThrough(mark.passed.length - (hasOpenStep ? 0 : 1));
+    const reached = Math.max(this.#from.step, this.#from.passed.length);
+    const isBehind = mark.passed.length < reached;
+    this.life.send(...(isBehind ? [] : ['PREPARED' as const]), 'STEP_OPENED');
+    await this.#goBack(markFrom(mark), lab.time.now);
+    if (!isBehind) return;
+    await ignoreFailure(
+      atPreparingRate(lab, async () => {
+        if (mark.run?.isAttempted) await this.#passOnOwnWork(mark.passed.length);
+        await this.#replay(reached);
+      }),
+      "the learner continues at the step whose solution doesn't fit their cluster",
+    );
+    this.#passed = this.#passedByLearner;
+    this.life.send('PREPARED');
+    if (!this.#step) this.life.send('FINISHED');
+  }
+
+  /** Runs the lesson's setup, only once. It may be called long before `begin`, to prepare a lesson in advance. */
+  setUp(): Promise<void> {
+    return (this.#settingUp ??= setUpLesson(this.#options.lesson, this.#options.lab, this.#observer, this.#waits, this.#player));
+  }
+
+  /**
+   * Gives a step that passed after its cluster was last stored the chance to pass again, so that its solution isn't played over the
+   * learner's own work. A command that only reads isn't stored before its output, so the solution's reading commands stand in for it.
+   */
+  async #passOnOwnWork(at: number): Promise<void> {
+    const step = this.#options.lesson.steps[at];
+    if (!step?.checks.length || this.#passed.length > at) return this.untilStepOpens();
+    const lines = (step.solutions[0] ?? []).flatMap((play) => (play.do === 'run' ? (this.textOf(play.line) ?? []) : []));
+    const reads = lines.filter((line) => callsOf(line).length > 0 && callsOf(line).every(onlyReads));
+    const aborter = new AbortController();
+    const reading = this.#options.lab.run(reads.join('\n'), { session: 'reading', signal: aborter.signal });
+    void ignoreFailure(reading, 'if the step stays open, its whole solution is played');
+    await this.#waits.until(() => this.#passed.length > at, PASSED_AGAIN_WITHIN_MS);
+    aborter.abort();
+    await this.untilStepOpens();
+  }
+
+  /** Plays the solutions of the steps before the index `step`. */
+  async #replay(step: number): Promise<void> {
+    while (this.#passed.length < step && !this.life.isClosed) await this.solve();
+    this.#passed = this.#passedByLearner;
+  }
+
+  /**
+   * The passed steps with the learner's own answers. While earlier steps are replayed, the session has the answers that the solutions gave
+   * instead, because later steps may depend on them.
+   */
+  get #passedByLearner(): readonly PassedStep[] {
+    if (!this.life.isBeginning) return this.#passed;
+    return this.#passed.map((played, at) => this.#from.passed[at] ?? skipped(played));
   }
 
   /** Returns the session state to store with a snapshot that was taken at `wallMs`: the one with this ID, or else one from just now. */
@@ -211,11 +279,6 @@ export class LessonSession {
     this.#options.onChange();
   }
 
-  /** Runs the lesson's setup, only once. It may be called long before `begin`, to prepare a lesson in advance. */
-  setUp(): Promise<void> {
-    return this.#start.setUp();
-  }
-
   /** Opens the current step. `isFresh` means that the learner hasn't changed the cluster yet. */
   async #open(isFresh = this.life.isBeginning): Promise<void> {
     this.life.send('OPEN_STEP');
@@ -239,7 +302,7 @@ export class LessonSession {
     const yourTurn = this.#yourTurnResult ?? (this.state.yourTurn === 'open' ? 'open' : undefined);
     const { hasActed } = this.state;
     return {
-      passed: this.#start.passedByLearner,
+      passed: this.#passedByLearner,
       run,
       hasActed,
       hints: [...this.hintsOpened],
@@ -255,7 +318,7 @@ export class LessonSession {
     const { time, snapshots } = this.#options.lab;
     const info = await this.#snapshots.startOf(step);
     if (!info || (isReset && !this.coach.trusts(info.mark.coach))) return false;
-    this.#start.from = { ...this.#start.from, step };
+    this.#from = { ...this.#from, step };
     this.#reopenings++;
     this.#options.onChange();
     try {

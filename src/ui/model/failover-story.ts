@@ -3,8 +3,8 @@
  * and Lease holders react, and the member's return. It stores message references, which are translated when they're shown.
  */
 import type { LabFault, MachineInfo } from '#lab';
-import type { storyTexts } from '../i18n/en/story.ts';
-import type { MessageRef } from '../i18n/message-ref.ts';
+import { storyTexts } from '../i18n/en/story.ts';
+import { formatMessage, type MessageRef } from '../i18n/message-ref.ts';
 import { componentOf, etcdLeader, healthyBackends, isUp } from './cluster-summary.ts';
 import { isNode } from './machine-roles.ts';
 import { etcdReach, isServing, memberMachines, reachOf, type EtcdReach } from './etcd-reach.ts';
@@ -206,3 +206,6 @@ export function followFailover(
     steps: [...story.steps, ...fresh.map(([key, messages]) => ({ key, afterMs, messages: [messages] }))],
   };
 }
+
+export const stepText = ({ messages }: Pick<StoryStep, 'messages'>): string =>
+  messages.map((each) => formatMessage(storyTexts().sentences, each)).join(' ');

@@ -6,7 +6,7 @@ import { embedTexts } from '../../i18n/en/embed.ts';
 import { storyTexts } from '../../i18n/en/story.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import type { LabView } from '../../state/lab/lab-view.svelte.ts';
-import { stepText } from '../../features/cluster/failover/step-text.ts';
+import { stepText } from '../../model/failover-story.ts';
 import { etcdLeader } from '../../model/cluster-summary.ts';
 import { memberMachines } from '../../model/etcd-reach.ts';
 import { isRight, timeNextWrite, type Guess } from './next-write.ts';

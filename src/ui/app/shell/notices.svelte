@@ -6,6 +6,7 @@
   import { labTexts } from '../../i18n/en/lab.ts';
   import Marked from '../../i18n/marked.svelte';
   import FailureText from '../../components/failure-text.svelte';
+  import BootRemedies from './boot-remedies.svelte';
   import Lazy from '../../components/lazy.svelte';
   import { missingFileIn } from '../../components/missing-files.ts';
   import { reloadIfPossible } from '../../components/reload.ts';
@@ -14,7 +15,6 @@
   import Notice from '../../components/notice.svelte';
 
   const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
-  const loadRemedies = () => import('./boot-remedies.svelte');
 
   const { isFailureExplained = false }: { isFailureExplained?: boolean } = $props();
   const { lab, learning, parameters, storage } = getViews();
@@ -49,7 +49,7 @@
     <Notice isBanner tone="error">
       <p><Marked text={texts.notReady(lab.problem)} /></p>
       {#if lab.lab && !parameters.readonly && !learning.session && !isCauseOutside}
-        <Lazy load={loadRemedies} />
+        <BootRemedies />
       {/if}
     </Notice>
   {/if}

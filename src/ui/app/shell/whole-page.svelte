@@ -4,6 +4,7 @@
   import ErrorBoundary from '../../components/error-boundary.svelte';
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
+  import Elsewhere from './elsewhere.svelte';
   import Lazy from '../../components/lazy.svelte';
   import Notices from './notices.svelte';
   import { LAZY_VIEWS, loadGuide, loadLesson, loadSpotLine, loadStrip, loadWorkspace } from './views.ts';
@@ -19,7 +20,6 @@
   import TopBar from './top-bar.svelte';
   import MapStage from './map-stage.svelte';
 
-  const loadElsewhere = () => import('./elsewhere.svelte');
   const loadFailover = () => import('../../features/cluster/failover/failover-card.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
@@ -85,7 +85,7 @@
 >
   <ErrorBoundary class="failed-head"><ThenOrNow><TopBar hasViews={hasStage && !isElsewhere} /></ThenOrNow></ErrorBoundary>
   {#if startup.elsewhere && isElsewhere}
-    <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
+    <Elsewhere elsewhere={startup.elsewhere} />
   {:else}
     {#if layout.isCompact}<PageTabs {tabs} {hasView} />{/if}
     <main id="main">

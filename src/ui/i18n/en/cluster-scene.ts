@@ -1,4 +1,4 @@
-/** The texts of the Cluster scene that load after the first paint: its headline, legend and menu. */
+/** The texts of the Cluster scene's headline, legend and menu. */
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 

@@ -1,4 +1,4 @@
-/** The texts of the Cluster scene that the first paint needs. If a text has two parts, the second is dropped when there's no room. */
+/** The texts of the Cluster scene's machines and components. If a text has two parts, the second is dropped when there's no room. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

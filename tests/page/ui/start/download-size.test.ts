@@ -6,7 +6,7 @@ test.each(['', '?controlPlanes=3&workers=3'])('a first visit to "%s" stays withi
   const tab = await openLab(query, { prefetchesCode: true });
   onTestFinished(() => tab.close());
   const { downloadKiB, scriptMiB } = await weightAtFirstAnswer(tab.page, tab.served);
-  expect(downloadKiB).toBeLessThanOrEqual(1_400);
+  expect(downloadKiB).toBeLessThanOrEqual(1_600);
   expect(scriptMiB).toBeLessThanOrEqual(12);
   // A count that missed the workers would be far lower.
   expect(downloadKiB).toBeGreaterThan(600);

@@ -3,8 +3,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LabFault, MachineInfo } from '#lab';
 import { switchLanguage } from '../../../../src/ui/i18n/languages.ts';
-import { followFailover } from '../../../../src/ui/model/failover-story.ts';
-import { stepText } from '../../../../src/ui/features/cluster/failover/step-text.ts';
+import { followFailover, stepText } from '../../../../src/ui/model/failover-story.ts';
 import { linkFaultLabel, groupFaults } from '../../../../src/ui/model/fault-groups.ts';
 import { factText, faultChanges, happenings } from '../../../../src/ui/model/happenings.ts';
 

@@ -1,9 +1,7 @@
-// @covers src/ui/features/cluster/failover/step-text.ts
 // @covers src/ui/i18n/en/story.ts
 import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
-import { stepText } from '../../../../src/ui/features/cluster/failover/step-text.ts';
-import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../../../../src/ui/model/failover-story.ts';
+import { followFailover, leadershipOf, stepText, type FailoverStory, type Leadership } from '../../../../src/ui/model/failover-story.ts';
 import { machine, type Seen } from './failover-fixtures.ts';
 
 const all = ['a', 'b', 'c'];

@@ -1,8 +1,7 @@
 <!-- Lists the steps of a failover, each with the lab time since the leader was lost. -->
 <script lang="ts">
   import { storyTexts } from '../../../i18n/en/story.ts';
-  import type { FailoverStory } from '../../../model/failover-story.ts';
-  import { stepText } from './step-text.ts';
+  import { stepText, type FailoverStory } from '../../../model/failover-story.ts';
 
   const { story }: { story: FailoverStory } = $props();
 </script>

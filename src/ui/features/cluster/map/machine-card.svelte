@@ -1,7 +1,7 @@
 <!-- A machine with what runs on it: the control plane's components, etcd, the node's agents and pods. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
-  import LoadedPart from './loaded-part.svelte';
+  import PodLines from './pod-lines.svelte';
   import { getViews } from '../../../state/context.ts';
   import RestartButton from '../faults/restart-button.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
@@ -96,15 +96,7 @@
     {#if podLines > 0}
       <div class="part">
         <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
-        <LoadedPart load={() => import('./pod-lines.svelte')}>
-          {#snippet children(PodLines)}<PodLines
-              {groups}
-              machine={machine.name}
-              lines={podLines}
-              {linePx}
-              isStale={!isReporting}
-            />{/snippet}
-        </LoadedPart>
+        <PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} />
       </div>
     {/if}
   {/if}

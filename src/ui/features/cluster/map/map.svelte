@@ -6,7 +6,11 @@
   import './sheet.css';
   import './tiles.css';
   import { workstationName } from '#spec';
-  import LoadedPart from './loaded-part.svelte';
+  import OtherActors from './other-actors.svelte';
+  import Links from './links.svelte';
+  import VisitorsRow from './visitors-row.svelte';
+  import PendingCard from './pending-card.svelte';
+  import Legend from './legend.svelte';
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { steady } from '../../../state/updates/steady.ts';
@@ -78,6 +82,7 @@
   }
 </script>
 
+<!-- The headline brings the diagnoses with it, which the first paint doesn't need. -->
 <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 <section
   class="map flex-column small-text"
@@ -88,9 +93,7 @@
   bind:clientHeight={heightPx}
 >
   <div bind:clientHeight={othersPx}>
-    <LoadedPart load={() => import('./other-actors.svelte')}>
-      {#snippet children(OtherActors)}<OtherActors />{/snippet}
-    </LoadedPart>
+    <OtherActors />
   </div>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
@@ -107,18 +110,7 @@
         {@attach boxes.surface}
       >
         {#if client}
-          <LoadedPart load={() => import('./links.svelte')}>
-            {#snippet children(Links)}<Links
-                {boxes}
-                {rows}
-                {path}
-                station={client.name}
-                {layout}
-                {widthPx}
-                {groupOf}
-                {textWidth}
-              />{/snippet}
-          </LoadedPart>
+          <Links {boxes} {rows} {path} station={client.name} {layout} {widthPx} {groupOf} {textWidth} />
         {/if}
         <div class="head">
           <div class="caption"><Note isShown={layout.notes && !lab.drawn.spec?.profile} text={mapTexts().notes.workstation} /></div>
@@ -132,9 +124,7 @@
           <p class="empty soft">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
         {/each}
         {#if hasVisitorsRow}
-          <LoadedPart load={() => import('./visitors-row.svelte')}>
-            {#snippet children(VisitorsRow)}<VisitorsRow {boxes} {widthPx} />{/snippet}
-          </LoadedPart>
+          <VisitorsRow {boxes} {widthPx} />
         {/if}
         {#if missingPart(machines) === 'everything' && rows[0] && !learning.session}
           <p class="hint soft">
@@ -145,16 +135,14 @@
           </p>
         {/if}
         {#if pending.length > 0}
-          <LoadedPart load={() => import('./pending-card.svelte')}>
-            {#snippet children(PendingCard)}<PendingCard
-                onShown={(isShown) => (hasPendingCard = isShown)}
-                groups={groups.get('') ?? []}
-                {rows}
-                {boxes}
-                {widthPx}
-                hasNotes={layout.notes}
-              />{/snippet}
-          </LoadedPart>
+          <PendingCard
+            onShown={(isShown) => (hasPendingCard = isShown)}
+            groups={groups.get('') ?? []}
+            {rows}
+            {boxes}
+            {widthPx}
+            hasNotes={layout.notes}
+          />
         {/if}
         <div class="foot"></div>
         <TrafficHost {boxes} />
@@ -163,15 +151,13 @@
   </div>
   {#if lab.isResuming}<p class="resuming">{mapTexts().resuming}</p>{/if}
   {#if frame}<MenuHost surface={frame} />{/if}
-  <LoadedPart load={() => import('./legend.svelte')}>
-    {#snippet children(Legend)}<Legend
-        {zoom}
-        pending={hasPendingCard ? [] : pending}
-        {layout}
-        canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
-        onFilled={(isFilled) => (isFootFilled = isFilled)}
-      />{/snippet}
-  </LoadedPart>
+  <Legend
+    {zoom}
+    pending={hasPendingCard ? [] : pending}
+    {layout}
+    canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
+    onFilled={(isFilled) => (isFootFilled = isFilled)}
+  />
 </section>
 
 <style>

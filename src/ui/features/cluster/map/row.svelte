@@ -1,7 +1,7 @@
 <!-- A row of machines of one role. It wraps if they're too many for one line. -->
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
-  import LoadedPart from './loaded-part.svelte';
+  import BalancerCard from './balancer-card.svelte';
   import { holdersOf, type ApiPath } from '../../../model/api-path.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import type { MapLayout, RowLayout } from './layout.ts';
@@ -28,16 +28,14 @@
 <div class="row" class:wraps role="group" aria-label={mapTexts().rows[row.role]} style:--gap="{layout.gapPx}px">
   {#each row.machines as machine, place (machine.name)}
     {#if row.role === 'load-balancer'}
-      <LoadedPart load={() => import('./balancer-card.svelte')}>
-        {#snippet children(BalancerCard)}<BalancerCard
-            {machine}
-            {path}
-            {boxes}
-            apart={groupOf(machine.name)}
-            widthPx={rowLayout.widthPx}
-            hasNotes={layout.notes && place === 0}
-          />{/snippet}
-      </LoadedPart>
+      <BalancerCard
+        {machine}
+        {path}
+        {boxes}
+        apart={groupOf(machine.name)}
+        widthPx={rowLayout.widthPx}
+        hasNotes={layout.notes && place === 0}
+      />
     {:else}
       <MachineCard
         {machine}

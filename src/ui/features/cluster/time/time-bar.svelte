@@ -4,7 +4,6 @@
 -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import Lazy from '../../../components/lazy.svelte';
   import { timeTexts } from '../../../i18n/en/time.ts';
   import { clockText, dateText, rateText } from '../../../model/lab-clock.ts';
   import { mustHideClient, mustHideFault } from '../../../state/neutral.ts';
@@ -13,6 +12,8 @@
   import { isWelcoming } from '../../../state/welcome.ts';
   import Popover from '../../../components/popover.svelte';
   import Button from '../../../components/button.svelte';
+  import LegendKeys from '../map/legend-keys.svelte';
+  import Lazy from '../../../components/lazy.svelte';
 
   const loadPastVerbs = () => import('./past-verbs.svelte');
   const loadUndoVerbs = () => import('./undo-verbs.svelte');
@@ -87,7 +88,7 @@
   {#if router.stage === 'map' && router.scene.show === 'cluster' && !layout.isCompact && !learning.session && !parameters.embed}
     <Popover label={texts.legend}>
       {#snippet trigger(props)}<Button variant="quiet" {...props}>{texts.legend}</Button>{/snippet}
-      <Lazy load={() => import('../map/legend-keys.svelte')} props={{ hasLog: true }} />
+      <LegendKeys hasLog />
     </Popover>
   {/if}
 </section>
