@@ -2,6 +2,7 @@
 export interface ServedFile {
   path: string;
   bytes: number;
+  atMs: number;
 }
 export interface FileServer {
   url: string;

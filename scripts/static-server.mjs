@@ -76,7 +76,7 @@ async function answer(request, response, { folder, basePath, onServed, whenWritt
   let sent = 0;
   const counted = contentOf(file, zip, () => response.destroy());
   counted.on('data', (chunk) => (sent += chunk.length));
-  counted.on('end', () => onServed?.({ path: request.url, bytes: sent }));
+  counted.on('end', () => onServed?.({ path: request.url, bytes: sent, atMs: Date.now() }));
   counted.pipe(response);
 }
 
@@ -92,7 +92,7 @@ function listen(server, host, port) {
 
 /**
  * Serves `folder` on `host`. `port` 0 takes any free one; when `orNext` is true and the port is taken, the next free of twenty is used.
- * Resolves to `{ url, port, close() }`, where `url` ends with the base path. `onServed({ path, bytes })` is told of each file sent.
+ * Resolves to `{ url, port, close() }`, where `url` ends with the base path. `onServed({ path, bytes, atMs })` is told of each file sent.
  * A `bridge` (src/lab/bridge/server.ts) answers before the files do. A request waits for `whenWritten(path)`, if a build is under way.
  * `cacheControl` replaces that header for all files.
  */

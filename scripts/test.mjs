@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CORES } from './testing/cores.mjs';
-import { CHROMIUM, installMissing, resultOfMissing } from './testing/programs.mjs';
+import { CHROMIUM, resultOfMissing } from './testing/programs.mjs';
 import { countsOf, cpuReport, durationText, indented, sumOf, summaryOf } from './testing/results.mjs';
 import { RESULTS_FOLDER, StepRun } from './testing/run-step.mjs';
 import { readSample } from './testing/sample.mjs';
@@ -22,14 +22,14 @@ A file or folder in src stands for its tests.
   -t PATTERN    Runs only the tests whose names match.
   --only A,B    Runs only these steps.
   --quick       Runs the steps of npm run test:quick.
-  --full        Runs every test file.
-  --long        Runs --full with SAMPLE=all, many more seeds, and earlier releases' builds.
+  --full        Runs what CI runs: everything but the long runs.
+  --long        Runs --full with SAMPLE=all, the long random runs, and earlier releases' builds.
   --all         Runs --long and the benchmarks.
   --shard 2/4   Runs one part of the selection.
   --continue    Adds to the last plain npm test, without repeating its steps.
 
-The environment variable SAMPLE chooses the sampled cases. It's a number, by default
-that of the commit, or "all", which is the default with -t, --long and --all.`;
+The environment variable SAMPLE chooses the sampled cases. It's a number, by default the
+one in tests/sample-number.txt, or "all", which is the default with -t, --long and --all.`;
 
 const LAST_RUN = join(RESULTS_FOLDER, 'last-run.json');
 const { isTTY } = process.stdout;
@@ -80,8 +80,12 @@ mkdirSync(RESULTS_FOLDER, { recursive: true });
 const clusters = (process.env['SHARED_CLUSTERS'] = mkdtempSync(join(tmpdir(), 'tabernetes-clusters-')));
 process.once('exit', () => rmSync(clusters, { recursive: true, force: true }));
 rmSync(LAST_RUN, { force: true });
-const missing = installMissing([...new Set(steps.flatMap(({ needs = [] }) => needs))], console.log);
+const missing = [...new Set(steps.flatMap(({ needs = [] }) => needs))].filter(({ find }) => !find());
 results['programs'] = resultOfMissing(missing, isCI, ['npm test --', ...process.argv.slice(2)].join(' ').replace(/ --$| --continue/, ''));
+
+/** At full length, a single test can take most of an hour. */
+const isLongRun = sample === 'all' || steps.some(({ suite }) => suite === 'long' || suite === 'bench');
+const hungAfterMs = (isLongRun ? 75 : 9) * 60_000;
 
 /** @type {Set<StepRun>} */
 const running = new Set();
@@ -94,7 +98,7 @@ async function runStep(step) {
   if (needsBuild) await building;
   const isSkipped = (step.needs && missing.includes(CHROMIUM)) || (needsBuild && !results['build']?.passed);
   const started = process.uptime();
-  const run = new StepRun(step, namePattern);
+  const run = new StepRun(step, { namePattern, hungAfterMs });
   running.add(run);
   const result = (results[step.name] = isSkipped ? run.skip() : await run.run());
   running.delete(run);
@@ -122,7 +126,9 @@ function showProgress() {
   process.stdout.write(isTTY ? ERASE_LINE + line.slice(0, process.stdout.columns - 1) : `${line}\n`);
 }
 
-console.log(`Running ${steps.map(({ name }) => name).join(', ')} with SAMPLE=${sample}. The logs are in test-results.`);
+console.log(
+  `Running ${steps.map(({ name }) => name).join(', ')} with SAMPLE=${sample} on Node ${process.versions.node}. The logs are in test-results.`,
+);
 const progress = setInterval(showProgress, isTTY ? 1_000 : 20_000);
 for (const suite of new Set(steps.map((step) => step.suite))) {
   const queue = steps.filter((step) => step.suite === suite && !step.runsAlone);

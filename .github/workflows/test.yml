@@ -19,9 +19,9 @@ concurrency:
 jobs:
   full:
     runs-on: ubuntu-latest
-    # The runner installs Debian's browsers here. Ubuntu has them only as snaps.
+    # Ubuntu has the browsers only as snaps.
     container:
-      image: node:20-bookworm
+      image: buildpack-deps:bookworm
       options: --init --shm-size=2g
     timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 45 }}
     strategy:
@@ -32,10 +32,18 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # The number of commits chooses the sample, and the long run builds earlier releases.
+          # The long run builds earlier releases.
           fetch-depth: 0
       # The checkout and the home directory belong to another user, which git and Firefox refuse.
       - run: chown -R root . "$HOME"
+      - run: .ci/install-packages
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '20.19'
+      - run: echo "OLDEST_NODE_PATH=$(command -v node)" >> "$GITHUB_ENV"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: npm ci
       - run: npm run ${{ github.event_name == 'schedule' && 'test:long' || 'test:full' }} -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 

@@ -1,69 +1,42 @@
 // @ts-check
-/** Lists the programs that tests need, and installs the missing ones where that's possible: as root, with apt-get. */
+/** Lists the programs that tests need. The runner installs none of them. */
 import { spawnSync } from 'node:child_process';
-import { findChromium, findFirefox, findHeadlessShell, findWebKit } from '../chromium.mjs';
+import { findChromium, findFirefox, findWebKit } from '../chromium.mjs';
 
 /**
  * @typedef {object} Program
  * @property {string} name
  * @property {() => unknown} find
- * @property {string[]} packages These are Debian's names.
- * @property {string} [advice] It says how to get the program. No test depends on a program without it.
+ * @property {string} advice It says how to get the program.
  */
 
-/** @type {(command: string) => boolean} */
-const canRun = (command) => spawnSync(command, ['--version']).status === 0;
+/** The oldest version that package.json allows. */
+export const OLDEST_NODE = '20.19';
+
+/** @type {(command: string) => string | undefined} */
+const versionOf = (command) => spawnSync(command, ['--version'], { encoding: 'utf8' }).stdout || undefined;
+
+/** @returns {string | undefined} */
+export function findOldestNode() {
+  const path = process.env['OLDEST_NODE_PATH'] || process.execPath;
+  return versionOf(path)?.startsWith(`v${OLDEST_NODE}.`) ? path : undefined;
+}
 
 /** @type {Program} */
 export const CHROMIUM = {
   name: 'Chromium',
   find: findChromium,
-  packages: ['chromium'],
   advice: 'install Chromium, Google Chrome or Microsoft Edge, or set CHROME_PATH to one of them',
 };
 
 /** @type {Program[]} */
 export const FULL_SUITE_PROGRAMS = [
   CHROMIUM,
-  {
-    name: "Chromium's headless shell",
-    find: () => process.env['CHROME_PATH'] || findHeadlessShell(),
-    packages: ['chromium-headless-shell'],
-  },
-  // A bare Debian has none of the page's fonts. Its fallback is much wider than what any phone shows.
-  {
-    name: 'the font Noto Sans',
-    find: () => spawnSync('fc-list', ['-q', 'Noto Sans']).status === 0,
-    packages: ['fonts-noto-core', 'fontconfig'],
-  },
-  { name: 'Firefox', find: findFirefox, packages: ['firefox-esr'], advice: 'install Firefox, or set FIREFOX_PATH' },
-  { name: 'WebKitGTK', find: findWebKit, packages: ['webkit2gtk-driver', 'xvfb'], advice: 'install webkit2gtk-driver and xvfb on Linux' },
-  { name: 'Python', find: () => canRun('python3'), packages: ['python3'], advice: 'put python3 on the PATH' },
+  { name: 'Firefox', find: findFirefox, advice: 'install Firefox, or set FIREFOX_PATH' },
+  { name: 'WebKitGTK', find: findWebKit, advice: 'install webkit2gtk-driver and xvfb on Linux' },
+  { name: 'Python', find: () => versionOf('python3'), advice: 'put python3 on the PATH' },
+  { name: `Node ${OLDEST_NODE}`, find: findOldestNode, advice: "set OLDEST_NODE_PATH to that version's node program" },
 ];
-
-const APT = {
-  isAvailable: () => process.getuid?.() === 0 && canRun('apt-get'),
-  /** @type {(packages: string[]) => void} */
-  install(packages) {
-    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-    for (const args of [['update'], ['-y', 'install', '--no-install-recommends', ...packages]])
-      spawnSync('apt-get', ['-qq', ...args], { stdio: ['ignore', 'ignore', 'inherit'], env });
-  },
-};
-
-/**
- * Returns the needed programs that are still missing afterwards.
- *
- * @type {(programs: Program[], print: (line: string) => void, installer?: typeof APT) => Program[]}
- */
-export function installMissing(programs, print, installer = APT) {
-  for (const { name, find, packages } of programs) {
-    if (find() || !installer.isAvailable()) continue;
-    print(`The tests use ${name}, which is missing. Installing ${packages.join(' and ')} with apt-get …`);
-    installer.install(packages);
-  }
-  return programs.filter(({ find, advice }) => advice && !find());
-}
 
 /**
  * A missing program gets advice. In CI it's a failure, because nobody would notice the skipped tests there.

@@ -19,7 +19,7 @@ const EXPLAINED_FAILURES = 20;
 const COSTLY_FILES_SHOWN = 8;
 
 /** @type {(file: string) => string} */
-const shortPath = (file) => relative(root, file).replaceAll('\\', '/');
+export const shortPath = (file) => relative(root, file).replaceAll('\\', '/');
 
 /** @type {(text: string) => string} */
 export const indented = (text) => text.replace(/^/gm, '    ');

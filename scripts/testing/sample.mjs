@@ -1,19 +1,20 @@
 // @ts-check
 /** Reads `SAMPLE`, the one setting that decides which of the sampled cases run. tests/sample.ts applies it. */
-import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { root } from '../paths.mjs';
 
 /**
- * The default is the number of commits, so consecutive commits take consecutive samples. Without git, it's 0.
+ * The default is in a committed file, so the same tree always runs the same tests.
  *
  * @param {string | undefined} setting
  * @returns {number | 'all'}
  */
 export function readSample(setting, checkout = root) {
-  if (!setting) return Number(spawnSync('git', ['rev-list', '--count', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).stdout ?? 0);
-  if (setting === 'all') return setting;
-  if (!/^\d{1,9}$/.test(setting)) throw new Error(`SAMPLE takes a whole number or "all", not "${setting}".`);
-  return Number(setting);
+  const text = setting || readFileSync(join(checkout, 'tests/sample-number.txt'), 'utf8').trim();
+  if (text === 'all') return text;
+  if (!/^\d{1,9}$/.test(text)) throw new Error(`SAMPLE takes a whole number or "all", not "${text}".`);
+  return Number(text);
 }
 
 /**

@@ -32,8 +32,5 @@ export const SMOKE = [
 
 export const JOURNEY = named('page', 'journey');
 
-/** These depend on the real clock, so no other step runs beside them. They mostly wait, so they can share the cores. */
-export const REAL_TIME = [
-  ...named('page/os/host/browser', 'hidden-tab time failover connections watchdog'),
-  ...named('page/ui/start', 'download-size'),
-];
+/** Only `npm run test:long` runs these: a random user, and every lesson on real workers. */
+export const LONG_RUNS = named('page/ui', 'random-user features/course/learn/learn-path');

@@ -6,7 +6,7 @@ import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
-import { filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE } from './selection.mjs';
+import { filesIn, JOURNEY, LONG_RUNS, PROJECTS, SMOKE } from './selection.mjs';
 import { testsOf } from './tests-of.mjs';
 
 /**
@@ -14,7 +14,7 @@ import { testsOf } from './tests-of.mjs';
  *
  * @typedef {object} Step
  * @property {string} name
- * @property {'test' | 'full' | 'long' | 'bench'} suite
+ * @property {'quick' | 'test' | 'full' | 'long' | 'bench'} suite
  * @property {() => string[][]} [commands] Each is a list of Node's arguments.
  * @property {keyof typeof PROJECTS} [project]
  * @property {string[]} [files]
@@ -37,15 +37,16 @@ const MAX_CHANGED_FILES = 200;
 const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
 const QUICK = ['types', 'svelte', 'changed', 'tidy', 'vectors', 'node', 'smoke'];
 
-/** @type {Record<string, string>} Release 0.4.0 had these steps. Each is now part of another, and ran all of its cases. */
+/** @type {Record<string, string>} Earlier releases had these steps. Each is now part of another, and ran all of its cases. */
 export const FORMER_STEPS = {
   'end-to-end': 'smoke',
   lessons: 'simulation',
   seeds: 'simulation',
   'node-seeds': 'node',
   'raft-seeds': 'node',
-  'page-seeds': 'page',
-  'page-lessons': 'page',
+  'page-seeds': 'long-page',
+  'page-lessons': 'long-page',
+  'real-time': 'page',
 };
 
 /** @type {(...tools: string[][]) => string[][]} */
@@ -56,7 +57,10 @@ function checkChangedFiles(...tools) {
 }
 
 /** @type {(project: keyof typeof PROJECTS, ...taken: string[]) => Pick<Step, 'project' | 'files'>} */
-const restOf = (project, ...taken) => ({ project, files: filesIn(...PROJECTS[project]).filter((file) => !taken.includes(file)) });
+const restOf = (project, ...taken) => ({
+  project,
+  files: filesIn(...PROJECTS[project]).filter((file) => !taken.includes(file)),
+});
 
 /**
  * The steps start in this order. The last ones of a suite use every core, so that none idles at the end.
@@ -70,16 +74,16 @@ const STEPS = [
   { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
   {
     name: 'promises',
-    suite: 'test',
+    suite: 'full',
     commands: () => [
       [...TYPED_LINT, '--ignore-pattern', 'src/ui', 'src'],
       [...TYPED_LINT, 'src/ui/start'],
     ],
   },
   // A file's format and lint findings depend on no other file, and checking them all takes minutes.
-  { name: 'changed', suite: 'test', commands: () => checkChangedFiles(FORMAT, LINT) },
+  { name: 'changed', suite: 'quick', commands: () => checkChangedFiles(FORMAT, LINT) },
   { name: 'journey', suite: 'test', project: 'page', files: JOURNEY, partOf: 'page', needs: [CHROMIUM] },
-  { name: 'tidy', suite: 'test', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
+  { name: 'tidy', suite: 'full', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
   { name: 'vectors', suite: 'test', ...restOf('vectors') },
   { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
@@ -89,7 +93,7 @@ const STEPS = [
   {
     name: 'page',
     suite: 'full',
-    ...restOf('page', ...JOURNEY, ...REAL_TIME),
+    ...restOf('page', ...JOURNEY, ...LONG_RUNS),
     needs: FULL_SUITE_PROGRAMS,
     // A simulation needs a third more CPU time while browsers keep interrupting it.
     runsAlone: true,
@@ -97,7 +101,7 @@ const STEPS = [
     workers: Math.max(3, CORES),
   },
   { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
-  { name: 'real-time', suite: 'full', project: 'page', files: REAL_TIME, partOf: 'page', needs: [CHROMIUM], runsAlone: true },
+  { name: 'long-page', suite: 'long', project: 'page', files: LONG_RUNS, needs: [CHROMIUM], runsAlone: true },
   {
     name: 'sim',
     suite: 'long',
@@ -143,7 +147,7 @@ function stepsWithFiles(paths) {
     if (files.length === 0) throw new Error(`There is no test file at ${path}.`);
     return files;
   });
-  return stepsOf('test', 'full').map((step) => ({
+  return stepsOf('test', 'full', 'long').map((step) => ({
     ...step,
     files: step.files?.filter((file) => wanted.includes(file)) ?? [],
   }));

@@ -12,7 +12,7 @@ test('every lesson is in the path, and complete in every language of the page', 
   const files = new Map(paths.map((path) => [path.replace('src/lessons/content/', ''), readText(path)]));
   const others = Object.keys(LANGUAGES).filter((language) => language !== 'en');
   expect(lessonProblems(files, PATH, others)).toEqual([]);
-}, 60_000);
+});
 
 test.each(PATH.filter((id) => id !== FIND_THE_FAULT))('each prediction of %s has a review question', async (id) => {
   const { steps } = (await lessonOf(id))!;

@@ -1,21 +1,21 @@
 /** The test runner runs every file once, and whatever goes wrong reaches its last lines. */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { installMissing, resultOfMissing } from '../../scripts/testing/programs.mjs';
+import { CHROMIUM, OLDEST_NODE, resultOfMissing } from '../../scripts/testing/programs.mjs';
 import { countsOf, cpuReport, resultOfReport, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
-import { StepRun } from '../../scripts/testing/run-step.mjs';
-import { filesIn } from '../../scripts/testing/selection.mjs';
+import { filesIn, LONG_RUNS } from '../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../scripts/testing/steps.mjs';
+import { readText } from './source.ts';
 
 type Choice = Parameters<typeof chooseSteps>;
 const filesOf = (...choice: Choice) => chooseSteps(...choice).flatMap(({ files = [] }) => files);
 const namesOf = (...choice: Choice) => chooseSteps(...choice).map(({ name }) => name);
 
 describe('the selection', () => {
-  test('of the full suite has every test file once, also in shards', () => {
+  test('of the full suite has every test file but the long runs once, also in shards', () => {
     const shards = [1, 2, 3, 4].map((number) => ({ full: true, shard: `${number}/4` }));
-    expect(filesOf({ full: true }).sort()).toEqual(filesIn('.'));
-    expect(shards.flatMap((shard) => filesOf(shard)).sort()).toEqual(filesIn('.'));
+    expect([...filesOf({ full: true }), ...LONG_RUNS].sort()).toEqual(filesIn('.'));
+    expect(shards.flatMap((shard) => filesOf(shard)).sort()).toEqual(filesOf({ full: true }).sort());
     expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
   });
 
@@ -24,13 +24,14 @@ describe('the selection', () => {
     expect(filesOf({ only: 'lessons' })).toEqual(expect.arrayContaining(filesIn('lessons')));
   });
 
-  test('of npm test needs one browser', () => {
+  test("of npm test is the newcomer's check, and needs one browser", () => {
+    expect(namesOf({})).toEqual(['types', 'build', 'svelte', 'journey', 'vectors', 'node', 'smoke']);
     expect(chooseSteps({}).flatMap(({ needs = [] }) => needs.map(({ name }) => name))).toEqual(['Chromium']);
   });
 
   test('takes steps, files and folders, and builds for page tests', () => {
-    expect(namesOf({ only: 'page' })).toEqual(['build', 'journey', 'page', 'real-time']);
-    expect(namesOf({}, ['./tests/page/os/host/browser/time.test.ts'])).toEqual(['build', 'real-time']);
+    expect(namesOf({ only: 'page' })).toEqual(['build', 'journey', 'page']);
+    expect(namesOf({}, ['./tests/page/os/host/browser/time.test.ts'])).toEqual(['build', 'page']);
     expect(filesOf({}, ['tests/lessons/']).sort()).toEqual(filesIn('lessons'));
   });
 
@@ -86,29 +87,12 @@ Total time: 1 min 1 s, with SAMPLE=7
   });
 });
 
-test('a step fails with the first of its commands that fails', async () => {
-  const run = (...codes: number[]) =>
-    new StepRun({ name: 'example', suite: 'test', commands: () => codes.map((code) => ['-e', `process.exit(${code})`]) }).run();
-  expect(await run(0, 0)).toMatchObject({ passed: 1, failed: [] });
-  expect(await run(0, 1, 0)).toMatchObject({ passed: 0, failed: [{ command: 'npm test -- --only example' }] });
+test('a missing browser gets advice, and fails only in CI', () => {
+  const advice = [expect.stringContaining("Chromium wasn't found, so its tests were skipped. To run them, install Chromium")];
+  expect(resultOfMissing([CHROMIUM], false, '')).toMatchObject({ failed: [], advice });
+  expect(resultOfMissing([CHROMIUM], true, '').failed).toMatchObject([{ name: 'Chromium is missing' }]);
 });
 
-describe('a missing browser', () => {
-  function install(isAvailable: boolean, events: string[] = []) {
-    const firefox = { name: 'Firefox', find: () => events.includes('firefox-esr'), packages: ['firefox-esr'], advice: 'install it' };
-    const installer = { isAvailable: () => isAvailable, install: (packages: string[]) => void events.push(...packages) };
-    return { events, missing: installMissing([firefox], (line) => events.push(line), installer) };
-  }
-
-  test('is announced and then installed, but only once', () => {
-    expect(install(true)).toEqual({ events: [expect.stringContaining('Installing firefox-esr'), 'firefox-esr'], missing: [] });
-    expect(install(true, ['firefox-esr'])).toEqual({ events: ['firefox-esr'], missing: [] });
-  });
-
-  test("that can't be installed gets advice, and fails in CI", () => {
-    const { events, missing } = install(false);
-    expect(events).toEqual([]);
-    expect(resultOfMissing(missing, false, '')).toMatchObject({ failed: [], advice: [expect.stringContaining('install it')] });
-    expect(resultOfMissing(missing, true, '').failed).toMatchObject([{ name: 'Firefox is missing' }]);
-  });
+test('the tests use the oldest Node that the package allows', () => {
+  expect(JSON.parse(readText('package.json')).engines.node).toBe(`>=${OLDEST_NODE}`);
 });

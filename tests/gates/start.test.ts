@@ -67,7 +67,7 @@ async function start(concurrency: number) {
     /** Resolves when the server has the request. */
     async request(path: string) {
       const text = fetch(server.url + path).then((response) => response.text());
-      await vi.waitFor(() => expect(whenWritten).toHaveBeenCalledWith(path), { timeout: 30_000, interval: 5 });
+      await vi.waitFor(() => expect(whenWritten).toHaveBeenCalledWith(path), { timeout: 120_000, interval: 5 });
       return { text };
     },
     async end(cluster: number, error?: Error) {

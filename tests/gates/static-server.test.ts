@@ -62,7 +62,7 @@ test('a compressed file is served whole each time, also after it has changed', a
     writeFileSync(join(outside, 'dist/page/a-12345678.js'), text);
     expect([await read(), await read()]).toEqual([text, text]);
   }
-  expect(served[1]).toEqual(served[0]);
+  expect(served[1]).toEqual({ ...served[0], atMs: expect.any(Number) });
 });
 
 test('what does not exist, stands outside the base path or outside the folder is not found', async () => {

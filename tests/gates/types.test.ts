@@ -91,5 +91,5 @@ describe('svelte-check', () => {
     expect(status).toBe(1);
     expect(stdout).toMatch(/ERROR "\S+Planted\.svelte" 2:/);
     expect(stdout).toMatch(/ERROR "\S+planted\.ts" 1:/);
-  }, 60_000);
+  });
 });

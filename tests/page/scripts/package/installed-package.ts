@@ -8,7 +8,7 @@ import { cacheFolder, sourceHash } from '../../../../scripts/prepared/cache.mjs'
 import { root } from '../../../gates/source.ts';
 
 /** Without what the npm, git and Vitest around this test have set for themselves; how npm reaches its registry stays. */
-const env = Object.fromEntries(
+export const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_)|npm_config_local_prefix|GIT_|VITEST|NODE_ENV)/.test(name)),
 );
 

@@ -1,8 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { folderWith } from '../../course/authoring/course-folder.ts';
 import { isChosen, readSample } from '../../../../scripts/testing/sample.mjs';
 
 test('consecutive samples take every case once', () => {
@@ -16,13 +13,7 @@ test('the setting is a number or "all"', () => {
   expect(() => readSample('1/4')).toThrow('a whole number or "all", not "1/4"');
 });
 
-test('without the setting, each commit takes the next sample', () => {
-  const cwd = mkdtempSync(join(tmpdir(), 'tabernetes-sample-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  const git = (line: string) => execFileSync('git', line.split(' '), { cwd, env: { PATH: process.env['PATH'] }, stdio: 'pipe' });
-  git('init');
-  for (const commits of [0, 1, 2]) {
-    expect(readSample(undefined, cwd)).toBe(commits);
-    git('-c user.name=Test -c user.email=test@example.com commit --allow-empty -m next');
-  }
+test('without the setting, the number comes from a file', () => {
+  expect(readSample(undefined, folderWith({ 'tests/sample-number.txt': '17\r\n' }))).toBe(17);
+  expect(() => readSample('', folderWith({ 'tests/sample-number.txt': '' }))).toThrow('a whole number');
 });

@@ -6,7 +6,6 @@ import type { JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, trackOf, type Course, type Step } from '#lessons';
 import { PARTS } from '../../../../../../src/lessons/engine/file/lesson.ts';
-import { isSampled } from '../../../../../sample.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
@@ -18,9 +17,7 @@ const core = (await lessonHeads())
   .filter((head) => head.core && trackOf(head.part) === 'architecture')
   .sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part) || a.core! - b.core!);
 
-/** The full suite has the start of the track as a journey, and plays all lessons in the simulator and on recordings. */
-const chosen = isSampled ? core.slice(0, 2) : core;
-const others = isSampled ? [] : (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id));
+const others = (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id));
 
 /** Solutions hold values that only the session knows, and `lab` plays none: the page's course is caught as it answers a call. */
 function courseOf(page: Page): Promise<JSHandle<Course>> {
@@ -104,10 +101,10 @@ describe('the path, played in the page', () => {
   /** A finished lesson opens at its end, so each is played only once, for the first test that needs it. */
   const played = (id: string, place: number): Promise<void> => (plays[place] ??= playLesson(id, place));
 
-  test.each(chosen.map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
+  test.each(core.map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
 
   test('all are ticked and keep their results, and the own cluster gets ready', { timeout: core.length * LESSON_LIMIT_MS }, async () => {
-    for (const [place, head] of chosen.entries()) await played(head.id, place);
+    for (const [place, head] of core.entries()) await played(head.id, place);
 
     // A lesson that is done keeps its results when it's only opened again.
     const { id } = core[0]!;
@@ -118,7 +115,7 @@ describe('the path, played in the page', () => {
     await shown.choose('Leave the lesson');
     await open.ready();
     expect(open.errors).toEqual([]);
-    await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${chosen.length} of ${core.length} core lessons done`);
+    await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${core.length} of ${core.length} core lessons done`);
   });
 
   test.each(others.map(({ id }) => id))('%s is played to its end', (id) => playLesson(id), LESSON_LIMIT_MS);

@@ -1,0 +1,73 @@
+/** The README's first command, in a copy of the checkout that has no build. It runs on the oldest supported Node. */
+// @covers scripts/start.mjs
+// @covers src/ui/features/course/lesson/next-lesson.svelte
+// @covers src/ui/features/course/steps/guess-field.svelte
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { lessonOf } from '#lessons';
+import { findOldestNode } from '../../../scripts/testing/programs.mjs';
+import { root } from '../../gates/source.ts';
+import { openLab } from '../lab-page.ts';
+import { LessonPage } from '../lesson-page.ts';
+import { env } from './package/installed-package.ts';
+
+const node = findOldestNode();
+const NOT_COPIED = ['.git', '.svelte-check', 'node_modules', 'dist', 'lib', 'release', 'tests', 'test-results'];
+
+/** Resolves to the URL that `npm start` prints. */
+function startCopy(): Promise<string> {
+  const cwd = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-start-')));
+  cpSync(root, cwd, { recursive: true, preserveTimestamps: true, filter: (path) => !NOT_COPIED.includes(relative(root, path)) });
+  symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  const server = spawn(node!, ['scripts/start.mjs', '--port', '0'], { cwd, env });
+  const ended = once(server, 'exit');
+  onTestFinished(async () => {
+    server.kill();
+    await ended;
+    rmSync(cwd, { recursive: true, force: true, maxRetries: 5 });
+  });
+  return new Promise((resolve, reject) => {
+    let output = '';
+    for (const stream of [server.stdout, server.stderr])
+      stream.on('data', (text) => {
+        output += text;
+        const url = /Tabernetes is at (\S+)\s/.exec(output)?.[1];
+        if (url) resolve(url);
+      });
+    server.on('close', () => reject(new Error(output)));
+  });
+}
+
+test.skipIf(!node)('npm start builds and serves the lab, and lesson 1 plays to its end by clicks', async () => {
+  const url = await startCopy();
+  const { page, errors, close } = await openLab(null, { viewport: { width: 1280, height: 720 }, reportsMemory: true });
+  onTestFinished(close);
+  const lesson = new LessonPage(page);
+  await page.goto(url);
+  await page.getByRole('button', { name: 'Start lesson 1' }).click();
+  for (const at of (await lessonOf('who-is-who'))!.steps.keys()) {
+    await lesson.atStep(at + 1);
+    await lesson.predict();
+    const commands = await lesson.commands.all();
+    for (const command of commands.slice(0, -1)) await lesson.run(command);
+    // The last command may be a watch, which doesn't end.
+    await commands.at(-1)!.locator('[data-does=run]').click();
+    await lesson.passed();
+    await lesson.part('[data-verdict]').first().waitFor();
+    await lesson.button('continue').click();
+  }
+  await lesson.part('[data-open=true]').waitFor();
+  await lesson.button('skip').click();
+  await page.locator('.lesson-summary').waitFor();
+
+  await page.locator('[data-does=next-lesson]').click();
+  await lesson.atStep(1);
+  expect(page.url()).toMatch(/lesson=(?!who-is-who)/);
+  await lesson.choose('Leave the lesson');
+  await expect.poll(() => page.locator('.path').innerText()).toMatch(/\b1 of \d+ core lessons done/);
+  expect(errors).toEqual([]);
+});
