@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { linesOf, tokensFrom } from '../../src/lessons/engine/coach/footprint.ts';
 import { intentOf } from '../../src/lessons/engine/coach/machines.ts';
 import { allSteps } from '../../src/lessons/engine/file/lesson.ts';
-import { isInSample, isSampled } from '../sample.ts';
+import { isSampled } from '../sample.ts';
 import { visit, type Visit } from './visit.ts';
 
 /** Lab time in which the coach must notice a mistake, and after which the learner interrupts a command. */
@@ -129,5 +129,5 @@ async function play(lesson: Lesson): Promise<void> {
 }
 
 export function testMistakes(lesson: Lesson): void {
-  if (isInSample(lesson.id, 32)) it('recovers from a mistake in each step', () => play(lesson), TIMEOUT_MS);
+  it('recovers from a mistake in each step', () => play(lesson), TIMEOUT_MS);
 }

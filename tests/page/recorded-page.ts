@@ -1,4 +1,5 @@
 /** The page over recorded cluster states. It starts no workers, so use it for tests of layout and wording. */
+import type { ClusterState } from '../recordings/cluster-state.ts';
 import { recordCluster } from '../recordings/clusters.ts';
 import { recordLesson } from '../recordings/lesson.ts';
 import { loadRecording } from '../recordings/store.ts';
@@ -25,10 +26,11 @@ export async function openRecordedPage(options: LaunchOptions = {}) {
       await page.goto(`${server.url}?recorded&${query}`);
       await page.waitForFunction(() => 'recordings' in window);
     },
-    /** Shows a state from tests/recordings/clusters.ts. */
-    async showCluster(name: string, isNew = true) {
+    /** Shows a state from tests/recordings/clusters.ts, and returns it. */
+    async showCluster(name: string, isNew = true): Promise<ClusterState> {
       const json = await loadRecording(name, () => recordCluster(name));
       await page.evaluate((given) => recordings.showCluster(JSON.parse(given.json), given.isNew), { json, isNew });
+      return JSON.parse(json) as ClusterState;
     },
     async openLesson(id: string) {
       await page.evaluate((json) => recordings.openLesson(JSON.parse(json)), await loadRecording(id, () => recordLesson(id)));

@@ -1,4 +1,5 @@
 /** The cluster states on which page tests check layout and wording. */
+import { CURRENT, releaseNamed } from '#releases';
 import { isSampled } from '../sample.ts';
 import { resumedCluster, type Student } from '../simulation/student.ts';
 import { SCENES, stateRecorder, type ClusterState } from './cluster-state.ts';
@@ -12,6 +13,27 @@ const web = (replicas: number): string =>
 const CLUSTERS: Record<string, { controlPlanes: number; workers: number; prepare(student: Student): Promise<unknown> }> = {
   empty: { controlPlanes: 1, workers: 1, prepare: async () => undefined },
   healthy: { controlPlanes: 3, workers: 3, prepare: ({ sh }) => sh(web(3)) },
+  'crash-loop': {
+    controlPlanes: 3,
+    workers: 3,
+    prepare: ({ sh }) => sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false; sleep 25`),
+  },
+  'frozen-proxy': { controlPlanes: 3, workers: 3, prepare: ({ lab, settle }) => settle(lab.machines.freeze('worker-2', 'kube-proxy')) },
+  'frozen-kubelet-and-two-off': {
+    controlPlanes: 3,
+    workers: 3,
+    prepare: ({ lab, settle, powerOff }) =>
+      settle(lab.machines.freeze('control-plane-1', 'kubelet')).then(() => powerOff('worker-2', 'worker-3')),
+  },
+  'mixed-versions': {
+    controlPlanes: 3,
+    workers: 3,
+    prepare({ sh }) {
+      const { patch, newestPatch } = releaseNamed(CURRENT);
+      const change = `s/v${CURRENT}.${patch}/v${CURRENT}.${newestPatch}/`;
+      return sh(`ssh control-plane-2 sudo sed -i ${change} /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30`);
+    },
+  },
   flooded: {
     controlPlanes: 1,
     workers: 1,

@@ -39,6 +39,7 @@ export async function recordLesson(id: string): Promise<LessonRecording> {
     Object.fromEntries(shownIn(piece).map((value) => [value.text.replace(/\s/g, ''), session.textOf([value], steps.length)]));
 
   async function onStepEnd(): Promise<void> {
+    expect(session.state.step, 'the next step has passed by itself').toBeLessThanOrEqual(steps.length + 1);
     const step = stepAt(lesson, steps.length);
     const { file, node, pod, service, workload } = step?.scene ?? {};
     const names = [file, node, pod, service, workload].map((text) => ({ kind: 'text', text }));

@@ -1,4 +1,4 @@
-/** What a page does with what it should not be given: wrong parameters, denied or full storage, dead workers, manifests with errors. */
+/** What a page does with what it should not be given: wrong parameters, denied or full storage, and dead workers. */
 // @covers src/os/host/browser/disk-store.ts
 // @covers src/os/host/browser/memory-disks.ts
 // @covers src/ui/model/lab-errors.ts
@@ -95,37 +95,6 @@ describe('a page that is given what is wrong', () => {
     await until('its kubelet runs', async () =>
       (await tab!.machine('worker-1')).components.some(({ name, state }) => name === 'kubelet' && state === 'running'),
     );
-  });
-
-  it('refuses a manifest with errors in the words of kubectl and the API server, and changes nothing', async () => {
-    tab = await openLab();
-    await tab.ready();
-    const version = async (): Promise<string> =>
-      tab!.sh("kubectl get pods,configmaps -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.resourceVersion} {end}'");
-    const before = await version();
-    const pod = (spec: string, name = 'bad'): string => `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\n${spec}`;
-    const cases: readonly [manifest: string, said: string][] = [
-      [pod('spec:\n  containers:\n  - name: web\n'), 'The Pod "bad" is invalid: spec.containers[0].image: Required value\n'],
-      [pod('spec:\n  containers: []\n'), 'The Pod "bad" is invalid: spec.containers: Required value\n'],
-      [
-        pod('spec:\n  containers:\n  - name: web\n    image: nginx\n    colour: red\n'),
-        'Error from server (BadRequest): error when creating "STDIN": Pod in version "v1" cannot be handled as a Pod: strict decoding error: unknown field "spec.containers[0].colour"\n',
-      ],
-      [
-        'apiVersion: v1\nkind: Pood\nmetadata:\n  name: bad\n',
-        'error: resource mapping not found for name: "bad" namespace: "" from "STDIN": no matches for kind "Pood" in version "v1"\nensure CRDs are installed first\n',
-      ],
-      [
-        'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: good\n---\napiVersion: v1\nmetadata:\n  name: no-kind\n',
-        'error: error validating "STDIN": error validating data: kind not set; if you choose to ignore these errors, turn validation off with --validate=false\n',
-      ],
-    ];
-    for (const [manifest, said] of cases) {
-      const { stdout, stderr, exitCode } = await tab.run('kubectl apply -f -', { stdin: manifest });
-      expect(stderr).toContain(said);
-      expect([stdout, exitCode]).toEqual(['', 1]);
-    }
-    expect(await version()).toBe(before);
   });
 
   it('ends in a state with a name when a disk has no room left, and goes on once it has', async () => {

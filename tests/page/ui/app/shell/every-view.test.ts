@@ -67,7 +67,7 @@ test.each(SIZES)('every control and text can be reached at $width × $height', a
   );
   // A state chart's arrows reach into the padding around it.
   const panes = page.locator('html, main section:not(.terminal, [data-lifecycles]), aside, aside > *, [data-pane]');
-  const check = (message: string) => expect.poll(() => controls.evaluateAll(unreachable), { message, timeout: 10_000 }).toEqual([]);
+  const check = (message: string) => expect.poll(() => controls.evaluateAll(unreachable), { message }).toEqual([]);
   await page.setViewportSize(size);
   await tab.load();
   await tab.showCluster('healthy');
@@ -84,7 +84,7 @@ test.each(SIZES)('every control and text can be reached at $width × $height', a
     await page.evaluate((hash) => (location.hash = hash), view);
     await page.locator(selector).first().waitFor({ state: 'attached' });
     await check(view);
-    await expect.poll(() => panes.evaluateAll(tooWide), { message: view, timeout: 5_000 }).toEqual([]);
+    await expect.poll(() => panes.evaluateAll(tooWide), { message: view }).toEqual([]);
   }
   await page.evaluate(() => (location.hash = 'learn'));
   await page.getByRole('button', { name: 'Delete all my data…' }).click();

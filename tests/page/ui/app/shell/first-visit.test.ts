@@ -9,8 +9,8 @@
 // @covers src/ui/state/welcome.ts
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openLab, type LabPage } from '../../../lab-page.ts';
-import { openTab } from '../../../dock.ts';
+import { openRecordedPage, type RecordedPage } from '../../../recorded-page.ts';
+import type { ClusterState } from '../../../../recordings/cluster-state.ts';
 import { step, STORY } from '../../../story.ts';
 
 const viewport = { width: 1280, height: 720 };
@@ -25,17 +25,16 @@ async function read(words: Locator): Promise<string> {
 }
 
 describe('a first visit', () => {
-  let visit: LabPage;
+  let visit: RecordedPage;
+  let cluster: ClusterState;
+  const load = (query = '') => visit.load(`fake-copies&${query}`).then(() => visit.showCluster('healthy'));
   const onMap = (words: string | RegExp) =>
     visit.page.locator('.stage').getByText(words, { exact: true }).filter({ visible: true }).first();
   const inPanel = (words: RegExp) => read(visit.page.locator('aside').getByText(words).first());
 
   beforeAll(async () => {
-    visit = await openLab('', { viewport });
-    await visit.ready();
-    await visit.sh(
-      'kubectl create deployment web --image=nginx --replicas=3; kubectl run other --image=nginx; kubectl rollout status deploy/web',
-    );
+    visit = await openRecordedPage({ viewport });
+    cluster = await load();
   });
   afterAll(() => visit?.close());
 
@@ -57,7 +56,7 @@ describe('a first visit', () => {
     await step('sees row captions and at most 26 controls outside the map and its switcher, and can skip to Start', async () => {
       const { page } = visit;
       await read(onMap('Stores every object'));
-      // The two replay buttons are there only because this test has run commands.
+      // The two replay buttons are there only because the recording has run commands.
       const controls = page.locator(
         ':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .switcher *, .skip, [data-does^=replay-]):visible',
       );
@@ -76,14 +75,16 @@ describe('a first visit', () => {
 
     await step('who leads etcd, and why?', async () => {
       const leader = /etcd leader: (\S+)/.exec(await read(visit.page.locator('header').getByText(/etcd leader:/)))![1]!;
-      expect((await visit.machine(leader)).components.find(({ name }) => name === 'etcd')?.raft?.role).toBe('leader');
+      expect(cluster.machines.find(({ name }) => name === leader)!.components.find(({ name }) => name === 'etcd')?.raft?.role).toBe(
+        'leader',
+      );
       await visit.page.locator('.stage .etcd', { hasText: 'leader' }).click();
       expect(await inPanel(/is the leader because/)).toContain('at least 2 of the 3 members voted for it');
       expect(await read(visit.page.locator('aside li', { hasText: 'reads, writes' }))).toMatch(/API server\s+on the same machine/);
     });
 
     await step('which pods belong to web?', async () => {
-      const ends = (await visit.sh('kubectl get pods -l app=web -o name')).match(/\w{5}$/gm)!;
+      const ends = JSON.stringify(cluster.answers['/api/v1/pods']).match(/(?<="name":"web-\w+-)\w{5}/g)!;
       const beside = visit.page.locator('.stage .owner', { has: visit.page.getByText('web', { exact: true }) });
       await expect
         .poll(async () =>
@@ -110,22 +111,14 @@ describe('a first visit', () => {
       expect(visit.errors).toEqual([]);
     });
 
-    await step('is told what became of its pods', async () => {
-      await visit.page.locator('aside').getByRole('button').first().press('Escape');
-      await openTab(visit.page, 'Details');
-      await visit.sh('kubectl delete pod other --now');
-      const told = visit.page.getByRole('log', { name: 'Recent activity' });
-      await expect.poll(() => told.textContent()).toMatch(/pod other: deleted.*pod [^:]*: Ready/s);
-    });
-
     await step('no longer sees the welcome, and still finds lesson 1 after a reload', async () => {
-      await visit.reload();
+      await load();
       await visit.page.getByRole('button', { name: 'Start lesson 1' }).waitFor();
       expect(await visit.page.locator('.welcome').count()).toBe(0);
     });
 
     await step('can begin in German', async () => {
-      await visit.open('?lang=de');
+      await load('lang=de');
       expect(await visit.page.locator('nav.views').textContent()).toContain('Hilfe');
     });
   });

@@ -1,29 +1,37 @@
 /** The header and the map show the versions that really run, and a URL's version chooses among stored clusters. */
 // @covers src/ui/features/cluster/map/version-tag.svelte
+import type { Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
 import { CURRENT, releaseNamed } from '#releases';
 import { openLab, PATIENCE_MS } from '../../../lab-page.ts';
+import { openRecordedPage } from '../../../recorded-page.ts';
+
+const expectHeader = (page: Page, versions: string) =>
+  expect.poll(() => page.locator('header .simulated').textContent()).toBe(`Simulated Kubernetes ${versions}`);
 
 test('the page follows its components from one version to another', async () => {
-  const tab = await openLab('?speed=5', { viewport: { width: 1280, height: 720 } });
+  const tab = await openRecordedPage({ viewport: { width: 1280, height: 720 } });
   onTestFinished(() => tab.close());
-  const expectHeader = (versions: string) =>
-    expect
-      .poll(() => tab.page.locator('header .simulated').textContent(), { timeout: PATIENCE_MS })
-      .toBe(`Simulated Kubernetes ${versions}`);
   const tags = tab.page.locator('article[data-machine="control-plane-2"] .version');
   const { patch, newestPatch, images } = releaseNamed(CURRENT);
   const [old, next] = [`${CURRENT}.${patch}`, `${CURRENT}.${newestPatch}`];
-  await tab.ready();
-  await expectHeader(CURRENT);
+  await tab.load();
+  await tab.showCluster('healthy');
+  await expectHeader(tab.page, CURRENT);
   expect(await tags.count()).toBe(0);
 
-  await tab.sh(`ssh control-plane-2 sudo sed -i s/v${old}/v${next}/ /etc/kubernetes/manifests/kube-apiserver.yaml`);
-  await expectHeader(`${old} / ${next} (mixed)`);
+  await tab.showCluster('mixed-versions', false);
+  await expectHeader(tab.page, `${old} / ${next} (mixed)`);
   expect(await tags.allTextContents()).toEqual([next, old, old, images.etcd.split('-')[0], old, old]);
+  expect(tab.errors).toEqual([]);
+});
 
+test("a URL's version chooses among the stored clusters", async () => {
+  const tab = await openLab('');
+  onTestFinished(() => tab.close());
+  await tab.ready();
   await tab.open('?kubernetesVersion=1.33');
-  await expectHeader('1.33');
+  await expectHeader(tab.page, '1.33');
   expect(await tab.page.evaluate(() => lab.cluster)).toBe('default-v1-33');
   await tab.open('?workers=3');
   expect(await tab.page.evaluate(() => [lab.cluster, lab.spec.kubernetesVersion])).toEqual(['default', CURRENT]);

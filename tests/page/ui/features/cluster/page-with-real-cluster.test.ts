@@ -122,7 +122,11 @@ describe('the page over a real cluster', () => {
     await page.keyboard.press('Escape');
     await hops.waitFor({ state: 'detached' });
     await expect.poll(() => page.locator('.map [data-spot]').count()).toBe(0);
-    await page.evaluate(() => lab.run('kubectl delete pod traced --wait=false'));
+    await page.evaluate(() => lab.run('kubectl delete pod traced --now'));
+    await openTab(page, 'Details');
+    await expect
+      .poll(() => page.getByRole('log', { name: 'Recent activity' }).textContent())
+      .toMatch(/pod traced: deleted.*pod [^:]*: Ready/s);
   });
 
   test('kills the leader by one click, tells who takes over, switches it on again by another, and no pod notices', async () => {

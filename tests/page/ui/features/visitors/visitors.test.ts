@@ -1,4 +1,5 @@
 /** The shop, its visitors and the availability strip, by clicks and with real workers. */
+// @covers src/lab/visitors
 // @covers src/ui/features/visitors
 // @covers src/ui/features/cluster/map/visitors-row.svelte
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** The Cluster and Node scenes over a real cluster. */
+/** The Cluster and Node scenes show each fault of a recorded cluster, and follow a lesson on a real one. */
 // @covers src/ui/features/cluster/map/cluster-headline.svelte
 // @covers src/ui/features/cluster/map/scene-headline.svelte
 // @covers src/ui/i18n/en/node-scene.ts
@@ -8,36 +8,35 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test 
 import { showTab } from '../../../../dock.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { countInSight } from '../../../../in-sight.ts';
-import { CURRENT_VERSION, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { openLab } from '../../../../lab-page.ts';
+import { LessonPage } from '../../../../lesson-page.ts';
+import { openRecordedPage, type RecordedPage } from '../../../../recorded-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the scenes', () => {
-  let tab: LabPage;
+  let tab: RecordedPage;
   let page: Page;
-  const poll = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
-  const headline = () => poll(() => page.locator('.scene-headline').textContent());
+  const headline = () => expect.poll(() => page.locator('.scene-headline').textContent());
   const focused = () => page.evaluate(() => document.activeElement?.textContent ?? '');
 
   beforeAll(async () => {
-    tab = await openLab(`?controlPlanes=3&workers=3&${CURRENT_VERSION}`, { viewport: { width: 1280, height: 720 } });
+    tab = await openRecordedPage({ viewport: { width: 1280, height: 720 } });
     ({ page } = tab);
-    await tab.ready();
-    await tab.sh('kubectl create deployment web --image=nginx:1.27 --replicas=3 && kubectl rollout status deployment/web');
+    await tab.load();
   });
   afterEach(() => expect(tab.errors).toEqual([]));
   afterAll(() => tab?.close());
 
   test('show each fault of a cluster', STORY, async () => {
     await step('marks a frozen kube-proxy', async () => {
-      await page.locator('[data-machine="worker-2"][data-component="kube-proxy"]').click({ button: 'right' });
-      await page.getByRole('menuitem', { name: /^Freeze/ }).click();
+      await tab.showCluster('frozen-proxy');
       await page.getByRole('button', { name: 'kube-proxy on worker-2, frozen' }).and(page.locator('.hatched')).waitFor();
       await headline().toBe('kube-proxy on worker-2 is frozen');
       expect(await seriousViolations(page)).toEqual([]);
     });
 
     await step("opens the Node scene from a node's details, with the failing container's state chart, as one tab stop", async () => {
-      await tab.sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false`);
+      await tab.showCluster('crash-loop');
       await page.locator('article[data-machine="worker-1"] .title').click();
       await page.getByRole('button', { name: 'Look inside' }).click();
       await headline().toMatch(/^The container crash failed with exit code \d+\.$/);
@@ -61,8 +60,8 @@ describe('the scenes', () => {
       await page.getByLabel('Node to show').selectOption('control-plane-1');
       await page.getByRole('button', { name: /^kube-scheduler\s*, running/ }).click();
       await page.getByRole('group', { name: 'Pod sandbox kube-scheduler-control-plane-1' }).getByText('static pod').waitFor();
-      await poll(() => page.locator('.volumes').textContent()).toMatch(/kubeconfig\s+hostPath\s+\/etc\/kubernetes\/scheduler\.conf/);
-      await page.evaluate(() => lab.machines.freeze('control-plane-1', 'kubelet'));
+      await expect.poll(() => page.locator('.volumes').textContent()).toMatch(/kubeconfig\s+hostPath\s+\/etc\/kubernetes\/scheduler\.conf/);
+      await tab.showCluster('frozen-kubelet-and-two-off', false);
       await headline().toBe('The kubelet is frozen. The containers keep running.');
       await page.getByText('needs the kubelet').first().waitFor();
       expect(await seriousViolations(page)).toEqual([]);
@@ -70,32 +69,33 @@ describe('the scenes', () => {
 
     await step('says that a node is off, and the header names every machine that is', async () => {
       await page.getByLabel('Node to show').selectOption('worker-3');
-      await page.evaluate(() => Promise.all(['worker-2', 'worker-3'].map((name) => lab.machines.powerOff(name))));
       await page.getByText('worker-3 is powered off, so no containers are running on it.').waitFor();
       await page.locator('header').getByText('worker-2 and worker-3 are off').waitFor();
       await page.getByRole('radiogroup', { name: 'Scene' }).getByRole('radio', { name: 'Cluster' }).click();
-      await poll(() => page.locator('.map [data-component="kubelet"]').evaluateAll(countInSight)).toBe(6);
+      await expect.poll(() => page.locator('.map [data-component="kubelet"]').evaluateAll(countInSight)).toBe(6);
       expect(await seriousViolations(page)).toEqual([]);
     });
   });
+});
 
-  test("stays neutral about a lesson's prediction, and draws the step's scene in a phone's tab", async () => {
-    onTestFinished(() => page.evaluate(() => lab.lessons.close()));
-    await page.evaluate(() => lab.lessons.open('down-to-the-container', 3).then(() => undefined));
-    await page.setViewportSize({ width: 360, height: 740 });
-    await showTab(page, 'view');
-    await page.locator('[data-container="web"].running').waitFor();
-    await headline().toBe('Inside worker-1');
-    expect(await page.locator('.node-scene [data-spot]').count()).toBe(0);
-    expect(await seriousViolations(page)).toEqual([]);
+test("the Node scene stays neutral about a lesson's prediction, and draws the step's scene in a phone's tab", async () => {
+  const { page, errors, close } = await openLab('?lesson=down-to-the-container&step=3');
+  onTestFinished(close);
+  await new LessonPage(page).atStep(3);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await showTab(page, 'view');
+  await page.locator('[data-container="web"].running').waitFor();
+  await expect.poll(() => page.locator('.scene-headline').textContent()).toBe('Inside worker-1');
+  expect(await page.locator('.node-scene [data-spot]').count()).toBe(0);
+  expect(await seriousViolations(page)).toEqual([]);
 
-    await showTab(page, 'lesson');
-    await page.getByRole('button', { name: 'Back', exact: true }).click();
-    await showTab(page, 'view');
-    await poll(() => page.locator('.node-scene [data-component="kubelet"][data-spot="lit"] .scene-note').textContent()).toBe(
-      'asked for a new container',
-    );
-    expect(await page.locator('[data-spot-line] li').count()).toBe(0);
-    expect(await seriousViolations(page)).toEqual([]);
-  });
+  await showTab(page, 'lesson');
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await showTab(page, 'view');
+  await expect
+    .poll(() => page.locator('.node-scene [data-component="kubelet"][data-spot="lit"] .scene-note').textContent())
+    .toBe('asked for a new container');
+  expect(await page.locator('[data-spot-line] li').count()).toBe(0);
+  expect(await seriousViolations(page)).toEqual([]);
+  expect(errors).toEqual([]);
 });

@@ -1,5 +1,4 @@
 /** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. */
-// @covers src/ui/app/help
 // @covers src/ui/features/course/learn/lesson-list.svelte
 // @covers src/ui/features/course/learn/list-item.svelte
 // @covers src/ui/features/course/learn/path-extras.svelte
@@ -110,42 +109,6 @@ describe('learning without a lesson', () => {
       await says('[data-part=nodes]').toContain('7 questions');
       expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
     });
-  });
-
-  test('a search finds lessons and tasks', async () => {
-    await go('learn');
-    await open.page.getByRole('searchbox').fill('rollback');
-    await open.page.keyboard.press('Enter');
-    await says('.handbook .results').toMatch(/Deployments and rollbacks\s+· Lesson[^]*· Practice task/);
-  });
-
-  test('a search leads to a section, and Back returns to its results and then to the home', async () => {
-    await go('learn');
-    await open.page.getByRole('searchbox').fill('quo');
-    await open.page.keyboard.press('Enter');
-    await says('.handbook h2').toContain('results for “quo”');
-    await open.page.getByRole('searchbox').press('End');
-    await open.page.keyboard.type('rum');
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await part('a[href="#handbook/etcd/quorum"]').click();
-    await says('.handbook h3:focus').toBe('Quorum');
-    expect((await part('.handbook h3:focus').boundingBox())?.y).toBeLessThan(360);
-    await open.page.goBack();
-    await says('.handbook h2').toContain('results for “quorum”');
-    await open.page.goBack();
-    expect(hash()).toBe('#learn');
-  });
-
-  test('Help leads to the handbook, which prints whole and alone', async () => {
-    await go('help');
-    await open.page.getByRole('link', { name: 'Open the handbook' }).click();
-    await open.page.getByRole('link', { name: 'Everything on one page' }).click();
-    await part('[data-topic="glossary/quorum"]').waitFor();
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await open.page.emulateMedia({ media: 'print' });
-    expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.35\.$/);
-    expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
-    await open.page.emulateMedia({ media: 'screen' });
   });
 
   test('the handbook opens in a second tab, and its German diagrams fit a phone', async () => {

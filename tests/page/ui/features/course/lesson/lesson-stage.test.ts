@@ -1,4 +1,4 @@
-/** The large area shows a step's output or file, and a lesson fits into a low frame. */
+/** The large area shows a step's output or file. */
 // @covers src/ui/features/cluster/scenes/strip
 // @covers src/ui/features/workbench/workspace/host-files.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -60,17 +60,6 @@ test('shows a step’s file and the next step’s output', STORY, async () => {
     await expect.poll(() => undo.getAttribute('title')).toContain('touch note');
     await undo.click();
     await says('.xterm-rows').toContain('Any newer background jobs have ended.');
+    expect(tab.errors).toEqual([]);
   });
-});
-
-test('opens in a 560 px frame with its question in view, beside six rows of terminal', async () => {
-  await tab.page.setViewportSize({ width: 900, height: 560 });
-  await tab.open('?embed&lesson=pods-and-manifests');
-  await lesson.atStep(1);
-  await rows().toBe(6);
-  const [question, foot] = [(await lesson.part('fieldset').boundingBox())!, (await lesson.part('.lesson-foot').boundingBox())!];
-  expect(question.y + question.height).toBeLessThan(foot.y);
-  expect(foot.width).toBeGreaterThanOrEqual(367);
-  await says('[data-left]').toBe('Predict first');
-  expect(tab.errors).toEqual([]);
 });

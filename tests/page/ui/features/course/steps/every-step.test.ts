@@ -4,6 +4,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
 import { sampleOf } from '../../../../../sample.ts';
+import { LessonPage } from '../../../../lesson-page.ts';
 import { openRecordedPage, SIZES, type RecordedPage } from '../../../../recorded-page.ts';
 
 const ids = (await lessonHeads()).map(({ id }) => id);
@@ -58,4 +59,19 @@ test('a click on "More choices" shows the rest, and chooses nothing', async () =
   await page.mouse.click(x + 100, y + 10);
   await cue.waitFor({ state: 'detached' });
   expect(await page.getByRole('radio', { checked: true }).and(page.locator('[data-choice]')).count()).toBe(0);
+});
+
+test('a lesson opens in a 560 px frame with its question in view, beside six rows of terminal', async () => {
+  const lesson = new LessonPage(tab.page);
+  await tab.page.setViewportSize({ width: 900, height: 560 });
+  await tab.load('lang=en&embed&lesson=pods-and-manifests');
+  await tab.openLesson('pods-and-manifests');
+  await lesson.atStep(1);
+  await expect.poll(() => tab.page.locator('.xterm-rows:visible > div').count()).toBe(6);
+  const question = (await lesson.part('fieldset').boundingBox())!;
+  const foot = (await lesson.part('.lesson-foot').boundingBox())!;
+  expect(question.y + question.height).toBeLessThan(foot.y);
+  expect(foot.width).toBeGreaterThanOrEqual(367);
+  await expect.poll(() => lesson.part('[data-left]').innerText()).toBe('Predict first');
+  expect(tab.errors.splice(0)).toEqual([]);
 });

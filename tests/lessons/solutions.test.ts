@@ -1,5 +1,7 @@
 /** Plays a lesson's solutions and tricks as `tabernetes check` does, and adds the terminal's screen and a learner's mistakes. */
-import { allSteps, lessonOf, type Lesson } from '#lessons';
+// @covers src/lessons
+// @covers src/lessons/engine/session-values.ts
+import { allSteps, lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { afterAll, describe, expect, it } from 'vitest';
 import { LessonTrials, playThrough } from '../../src/course/authoring/check/lessons/lesson-trials.ts';
 import { isInSample } from '../sample.ts';
@@ -20,13 +22,11 @@ function testSolutionsAndTricks(lesson: Lesson): void {
     const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
     if (hasCommands) expect(problems).toEqual([]);
   });
-  if (!isInSample(lesson.id, 8)) return;
   for (const { name, run } of trials.tricksAndOtherSolutions) it(name, () => run(failOnFinding));
 }
 
-/** The tests of one lesson. */
-export async function testLesson(id: string): Promise<void> {
-  const lesson = (await lessonOf(id))!;
-  describe('solutions and tricks', () => testSolutionsAndTricks(lesson));
-  testMistakes(lesson);
+// run-buttons.test.ts plays every lesson in every run.
+for (const { id } of await lessonHeads()) {
+  if (isInSample(id, 8)) describe(id, async () => testSolutionsAndTricks((await lessonOf(id))!));
+  if (isInSample(id, 32)) describe(id, async () => testMistakes((await lessonOf(id))!));
 }

@@ -1,7 +1,0 @@
-/** Every lesson of the track "Kubernetes basics", played on its cluster. */
-// @covers src/lessons
-import { lessonHeads } from '#lessons';
-import { describe } from 'vitest';
-import { testLesson } from './plays.ts';
-
-for (const { id, part } of await lessonHeads()) if (part === 'basics') describe(id, async () => testLesson(id));

@@ -1,0 +1,54 @@
+/** The handbook's search and its printed form, which need no running cluster. */
+// @covers src/ui/app/help
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { seriousViolations } from '../../../../axe.ts';
+import { openRecordedPage, type RecordedPage } from '../../../../recorded-page.ts';
+
+let open: RecordedPage;
+const part = (selector: string) => open.page.locator(selector);
+const says = (selector: string) => expect.poll(() => part(selector).first().innerText());
+const go = (hash: string) => open.page.evaluate((next) => void (location.hash = next), hash);
+
+beforeAll(async () => {
+  open = await openRecordedPage({ viewport: { width: 1280, height: 720 } });
+  await open.load();
+  await open.showCluster('empty');
+});
+afterEach(() => expect(open.errors.splice(0)).toEqual([]));
+afterAll(() => open?.close());
+
+test('a search finds lessons and tasks', async () => {
+  await go('learn');
+  await open.page.getByRole('searchbox').fill('rollback');
+  await open.page.keyboard.press('Enter');
+  await says('.handbook .results').toMatch(/Deployments and rollbacks\s+· Lesson[^]*· Practice task/);
+});
+
+test('a search leads to a section, and Back returns to its results and then to the home', async () => {
+  await go('learn');
+  await open.page.getByRole('searchbox').fill('quo');
+  await open.page.keyboard.press('Enter');
+  await says('.handbook h2').toContain('results for “quo”');
+  await open.page.getByRole('searchbox').press('End');
+  await open.page.keyboard.type('rum');
+  expect(await seriousViolations(open.page)).toEqual([]);
+  await part('a[href="#handbook/etcd/quorum"]').click();
+  await says('.handbook h3:focus').toBe('Quorum');
+  expect((await part('.handbook h3:focus').boundingBox())?.y).toBeLessThan(360);
+  await open.page.goBack();
+  await says('.handbook h2').toContain('results for “quorum”');
+  await open.page.goBack();
+  expect(new URL(open.page.url()).hash).toBe('#learn');
+});
+
+test('Help leads to the handbook, which prints whole and alone', async () => {
+  await go('help');
+  await open.page.getByRole('link', { name: 'Open the handbook' }).click();
+  await open.page.getByRole('link', { name: 'Everything on one page' }).click();
+  await part('[data-topic="glossary/quorum"]').waitFor();
+  expect(await seriousViolations(open.page)).toEqual([]);
+  await open.page.emulateMedia({ media: 'print' });
+  expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.35\.$/);
+  expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
+  await open.page.emulateMedia({ media: 'screen' });
+});
