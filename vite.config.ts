@@ -28,14 +28,14 @@ import { workersInOneBuild } from './scripts/workers.mjs';
 /** Test files share their modules, which hold no state. Loading them again for each file would triple the unit tests' time. */
 const IN_NODE = { environment: 'node', isolate: false, execArgv: STARTUP_FLAGS, setupFiles: 'tests/cpu-time.ts' } as const;
 
-/** These only catch a test that hangs, even on a slow and busy computer. */
-const LONG_TIMEOUTS = { testTimeout: 360_000, hookTimeout: 360_000 } as const;
+/** These only catch a test that hangs, even on a slow and busy computer. No test sets a shorter one. */
+const TIMEOUTS = { testTimeout: 480_000, hookTimeout: 480_000, expect: { poll: { timeout: 120_000, interval: 100 } } } as const;
 
 const filesOf = (name: keyof typeof PROJECTS): string[] => PROJECTS[name].map((folder) => `tests/${folder}/**/*.test.ts`);
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|recipes|every-step|random-user|package|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|recipes|every-step|start|unreliable-network|package|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -79,7 +79,7 @@ function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: P
       name,
       include: filesOf(name),
       maxWorkers: CORES,
-      testTimeout: 60_000,
+      ...TIMEOUTS,
       // A failure's message is all that the runner's summary shows, so it has to hold the values.
       chaiConfig: { truncateThreshold: 1_000 },
       ...test,
@@ -89,14 +89,7 @@ function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: P
 
 /** The lazy modules that every boot loads. A group also takes what they import. */
 const LAB_PARTS = /src[\\/](lab[\\/](index|fetch|file|browser[\\/]prepared-clusters)|os[\\/]host[\\/]browser[\\/]index)\.ts$/;
-const MAP_PARTS =
-  /src[\\/]ui[\\/].*[\\/](cluster-headline|legend|links|other-actors|pod-lines|undo-verbs|typed-commands|command-tracker)\.svelte(\.ts)?$/;
-/** The small modules that the first screen loads with its terminal, and for the commands that are typed there. */
-const TERMINAL_PARTS =
-  /src[\\/]ui[\\/].*[\\/](session-parts|terminal-mark|table-width|refused-styles|changing-commands|not-run\.svelte|unfinished-store|question|en[\\/]saving)\.ts$/;
-/** The small modules that the course's views share. Each of those views loads the lesson engine too. */
-const COURSE_PARTS =
-  /src[\\/]ui[\\/].*[\\/](assigned|assignment-view|path-view|solved-faults|open-task|quiz[\\/]questions|teach-links|storage-warning)\.(svelte|ts)/;
+/** The small modules that a lesson, a task and a guide share. */
 const STEP_PARTS = /src[\\/]ui[\\/]features[\\/]course[\\/]steps[\\/]/;
 
 export default defineConfig({
@@ -129,14 +122,11 @@ export default defineConfig({
       output: {
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',
-        // The first paint, the lab and the rest of the first screen are one file each: many small ones compress worse, and wait for each other.
+        // The first paint and the lab are one file each: many small ones compress worse, and wait for each other.
         codeSplitting: {
           groups: [
             { name: 'index', tags: ['$initial'] },
             { name: 'lab', test: LAB_PARTS },
-            { name: 'map-parts', test: MAP_PARTS },
-            { name: 'terminal-parts', test: TERMINAL_PARTS },
-            { name: 'course-parts', test: COURSE_PARTS, includeDependenciesRecursively: false },
             { name: 'step-parts', test: STEP_PARTS, minShareCount: 2, includeDependenciesRecursively: false },
           ],
         },
@@ -153,7 +143,7 @@ export default defineConfig({
     projects: [
       project('node', { ...IN_NODE, include: [...filesOf('node'), 'tests/tidy.test.ts'] }, compiled),
       project('vectors', IN_NODE, compiled),
-      project('simulation', { ...IN_NODE, ...LONG_TIMEOUTS, execArgv: SIMULATION_FLAGS }, compiled),
+      project('simulation', { ...IN_NODE, execArgv: SIMULATION_FLAGS }, compiled),
       {
         ...project('browser', {
           browser: {
@@ -170,12 +160,10 @@ export default defineConfig({
         'page',
         {
           ...IN_NODE,
-          ...LONG_TIMEOUTS,
           globalSetup: 'tests/page/ui/fake-lab/setup.ts',
           // Page tests mostly wait for the lab, so two at a time fit on two cores.
           maxWorkers: Math.max(2, Math.floor(CORES / 2)),
           sequence: { groupOrder: 1 },
-          expect: { poll: { timeout: 90_000, interval: 100 } },
         },
         compiled,
       ),

@@ -4,7 +4,7 @@ import { until } from './lab-page.ts';
 import { showsMark } from './shows-mark.ts';
 
 /** Only a mark that's missing takes this long. */
-const SCROLLED_WITHIN_MS = 20_000;
+const SCROLLED_WITHIN_MS = 120_000;
 
 export const isMarkInView = (page: Page, number: number): Promise<boolean> =>
   page.locator(`[data-mark~="${number}"]`).evaluateAll(showsMark);

@@ -5,11 +5,10 @@ import { LessonPage } from './lesson-page.ts';
 
 export function learnerIn(frame: Page | Frame) {
   const page = 'keyboard' in frame ? frame : frame.page();
-  page.setDefaultTimeout(30_000);
   const lesson = new LessonPage(frame);
   const part = (selector: string) => frame.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => frame.getByRole('button', { name, exact: true }).first();
-  const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' '), { timeout: 30_000 });
+  const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' '));
   const working = () => part('.lesson-column:is([data-phase=working], [data-phase=finished])').waitFor();
   const type = (line: string) => lesson.type(line);
   const sh = (line: string) => frame.evaluate((text) => lab.run(text).then(({ stdout }) => stdout.trim()), line);

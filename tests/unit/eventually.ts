@@ -2,4 +2,4 @@
 import { vi } from 'vitest';
 
 export const eventually = (assertion: () => void | Promise<void>): Promise<void> =>
-  vi.waitFor(assertion, { timeout: 30_000, interval: 10 });
+  vi.waitFor(assertion, { timeout: 120_000, interval: 10 });

@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { STARTUP_FLAGS } from '../../../scripts/engine-flags.mjs';
 import { collectErrors, createProfile } from '../chromium.ts';
-import { firefoxPath, launchFirefox } from '../firefox.ts';
+import { firefoxPath, launchFirefox, newTab } from '../firefox.ts';
 import { PATIENCE_MS, until } from '../lab-page.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'tabernetes stick '));
@@ -78,7 +78,7 @@ test('in Chromium it boots, explains, keeps its cluster, opens a German lesson, 
 test.skipIf(!firefoxPath)('in Firefox it boots, explains, keeps its cluster and opens a German lesson', async () => {
   const browser = await launchFirefox();
   onTestFinished(() => browser.close(), PATIENCE_MS);
-  await study(await browser.newPage());
+  await study(await newTab(browser));
 });
 
 test('its policy lets it say that a browser is too old', async () => {

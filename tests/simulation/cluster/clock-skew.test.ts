@@ -1,7 +1,7 @@
 /** Machines whose clocks are wrong: certificates that are not valid yet or no longer, leases that do not care. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { holderOf } from '../control-plane.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 
 const MINUTE_MS = 60_000;
 const YEAR_MS = 365 * 24 * 60 * MINUTE_MS;
@@ -16,7 +16,7 @@ describe('a machine whose clock is wrong', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('skew', { controlPlanes: 3, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('finds certificates not valid yet when it is behind, expired when it is far ahead, and neither once it is right again', async () => {
     await skew('workstation', -YEAR_MS);

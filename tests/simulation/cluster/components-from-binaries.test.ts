@@ -3,7 +3,7 @@
 // @covers src/kubernetes/client/web-token.ts
 import { beforeAll, expect, test } from 'vitest';
 import { travelerAt } from '../lab/snapshots/resumed.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../student.ts';
+import { bootedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
 
 const API_SERVER =
@@ -19,7 +19,7 @@ beforeAll(async () => {
   for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kubectl'])
     await run(`cd /usr/local/bin && curl -sLO https://dl.k8s.io/v1.35.0/bin/linux/amd64/${name} && chmod +x ${name}`);
   await run('openssl req -x509 -newkey rsa:2048 -nodes -keyout sa.key -out sa.crt -subj /CN=tokens; echo sesame,me,1 > users.csv');
-}, BOOT_LIMIT_MS);
+});
 
 test('components that are started by hand form a working cluster', async () => {
   await step('the API server names its required flags, and signs its own certificate', async () => {

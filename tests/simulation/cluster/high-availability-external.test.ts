@@ -2,14 +2,14 @@
 // @covers src/tools/provisioning
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdLeaders, everyApiServerReady, isReadyAt } from '../control-plane.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../student.ts';
+import { bootedCluster, type Student } from '../student.ts';
 
 describe('two control plane nodes on three external etcd members', () => {
   let student: Student;
 
   beforeAll(async () => {
     student = await bootedCluster('external', { topology: 'external', controlPlanes: 2, etcdMembers: 3, workers: 3 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('has its members on hosts of their own, which are not nodes', async () => {
     const [leader] = await etcdLeaders(student);

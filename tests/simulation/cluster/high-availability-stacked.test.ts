@@ -1,7 +1,7 @@
 /** Three control plane nodes with etcd on the same machines, three workers: what each failure does and does not do. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, etcdLeaders, everyApiServerReady, holderOf, isReadyAt, machinesOf, pidsOf, processesOf } from '../control-plane.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Student, siteDeployment } from '../student.ts';
+import { bootedCluster, hereDocument, isRunningAndReady, type Student, siteDeployment } from '../student.ts';
 import { step } from '../step.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -13,7 +13,7 @@ describe('three stacked control plane nodes and three workers', () => {
   beforeAll(async () => {
     student = await bootedCluster('stacked', { controlPlanes: 3, workers: 3 });
     controlPlanes = await machinesOf(student, 'control-plane');
-  }, BOOT_LIMIT_MS);
+  });
 
   /** Writes through kubectl and the load balancer until one write works; gives how long that took. */
   const untilAWriteWorks = (name: string): Promise<number> =>

@@ -1,14 +1,6 @@
 /** Nodes that are not there: one that dies under its pods, and none at all beside the control plane. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  BOOT_LIMIT_MS,
-  resumedCluster,
-  hereDocument,
-  isRunningAndReady,
-  type ApiObject,
-  type Student,
-  siteDeployment,
-} from '../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student, siteDeployment } from '../student.ts';
 import { processesOf } from '../control-plane.ts';
 import { step } from '../step.ts';
 
@@ -30,7 +22,7 @@ describe('a node that fails under its pod', () => {
     await student.eventually('the pod is ready', 30_000, async () => isRunningAndReady((await student.list(PODS))[0]));
     pod = (await student.list(PODS))[0]!;
     node = pod.spec.nodeName as string;
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each(['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'etcd', 'kubelet'])(
     'leaves the log of %s to be read by whoever looks at the machine',

@@ -1,7 +1,7 @@
 /** One pod, end to end: a cluster of one control plane and one worker, a manifest typed by a student, power cuts. */
 // @covers src/tools/provisioning
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, READY_LIMIT_MS, type Student } from '../student.ts';
+import { bootedCluster, hereDocument, isRunningAndReady, READY_LIMIT_MS, type Student } from '../student.ts';
 import { step } from '../step.ts';
 
 const MANIFEST = `
@@ -51,7 +51,7 @@ describe('one pod on one control plane and one worker', () => {
 
   beforeAll(async () => {
     student = await bootedCluster('one pod');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('runs, serves and survives power cuts', async () => {
     await step('becomes Running with both containers ready after kubectl apply of a typed manifest', async () => {

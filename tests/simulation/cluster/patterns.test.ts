@@ -1,13 +1,13 @@
 /** Patterns that users give to the cluster's programs: Go's syntax, linear time, and the same answers after a restart. */
 // @covers src/stdlib/load-regexps.ts
 import { beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('patterns', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const outputOf = (line: string): Promise<string> => student.sh(`{ ${line}\n} 2>&1; echo exit=$?`);
 const create = (object: object): Promise<string> => outputOf(`kubectl create -f - <<'END'\n${JSON.stringify(object)}\nEND`);

@@ -1,7 +1,7 @@
 /** Two of three control plane nodes are off: the stages in which a cluster that has lost its quorum fails, and how it comes back. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, everyApiServerReady, holderOf, pidsOf } from '../control-plane.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
 
 describe('a cluster of three control plane nodes that loses two', () => {
@@ -23,7 +23,7 @@ describe('a cluster of three control plane nodes that loses two', () => {
       pids.set(component, pidsOf(student.simulation.machine(survivor), component)[0]!);
     await student.powerOff(...others);
     lostMs = student.simulation.nowMs;
-  }, BOOT_LIMIT_MS);
+  });
 
   it('fails in stages, and comes back', async () => {
     await step('first lets requests hang, then answers that etcd timed out', async () => {

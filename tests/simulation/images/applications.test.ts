@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
 import { isSampled } from '../../sample.ts';
 import { step } from '../step.ts';
 
@@ -81,7 +81,7 @@ describe('applications in the shape of public ones', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('applications', { controlPlanes: 1, workers: 2 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('include the shop of the home directory', async () => {
     await expect(await student.sh('cat applications/shop.yaml')).toMatchFileSnapshot('../../applications/shop.yaml');

@@ -7,7 +7,7 @@ import { readWork } from '#lab/share';
 import { readTask } from '#lessons';
 import { withAttempt } from '../../practice/attempts.ts';
 import { simulatedLab } from '../simulated-lab.ts';
-import { atTheKeyboard, BOOT_LIMIT_MS } from '../student.ts';
+import { atTheKeyboard } from '../student.ts';
 
 it.each([
   [{ hosts: ['Server'] }, 'not a valid host name'],
@@ -24,7 +24,7 @@ it.each([
   expect(whySpecInvalid(completeSpec(spec as Partial<ClusterSpec>))).toEqual([expect.stringContaining(reason)]);
 });
 
-it('keeps its hosts through a restore, a saved file and a reload', { timeout: BOOT_LIMIT_MS }, async () => {
+it('keeps its hosts through a restore, a saved file and a reload', async () => {
   const store = memoryStore();
   const spec = { controlPlanes: 0, hosts: ['server', 'load-balancer'] };
   const { lab, sh, settle, simulation } = atTheKeyboard(await simulatedLab('hosts', spec, store, { resume: true }));
@@ -78,11 +78,10 @@ note:
 ~~~
 `.replaceAll('~~~', '```');
 
-it('sets up and grades a task without waiting for a cluster', { timeout: BOOT_LIMIT_MS }, () =>
+it('sets up and grades a task without waiting for a cluster', () =>
   withAttempt(readTask(TASK, 'note.md'), async ({ student, session, play, grade }) => {
     expect(student.simulation.nowMs).toBeLessThan(2_000);
     expect((await grade()).points).toBe(0);
     await play(session.task.solutions[0]!);
     expect((await grade()).points).toBe(1);
-  }),
-);
+  }));

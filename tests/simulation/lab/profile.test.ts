@@ -1,7 +1,7 @@
 /** The cluster of the profile `killercoda`: a root shell on a small control plane node, without a workstation or a load balancer. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readWork } from '#lab/share';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../student.ts';
 
 const CLAIM = `
 apiVersion: v1
@@ -17,7 +17,7 @@ let student: Student;
 
 beforeAll(async () => {
   student = await resumedCluster('profile', { profile: 'killercoda', workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 test.each([
@@ -54,55 +54,39 @@ test.each([
   expect(await student.sh(line)).toMatch(output);
 });
 
-test(
-  "the lab's files, shared links, snapshots and saved clusters use /root",
-  async () => {
-    const { lab, settle } = student;
-    await settle(lab.files.write('note', 'first'));
-    const work = await settle(readWork(lab));
-    expect(work.shape).toMatchObject({ profile: 'killercoda', controlPlanes: '1', workers: '1' });
-    expect(work.files.map(({ path }) => path).sort()).toEqual(['claim.yaml', 'note']);
-    const [snapshot, file] = [await settle(lab.snapshots.take('before')), await settle(lab.save())];
-    await student.sh('echo second > note');
-    await settle(lab.snapshots.restore(snapshot.id));
-    expect(await student.sh('cat /root/note; rm note')).toBe('first');
-    await lab.time.setRate(0);
-    await lab.load(file);
-    await settle(lab.ready);
-    expect(await student.sh('cat /root/note; k get pod web -o name')).toBe('firstpod/web\n');
-  },
-  BOOT_LIMIT_MS,
-);
+test("the lab's files, shared links, snapshots and saved clusters use /root", async () => {
+  const { lab, settle } = student;
+  await settle(lab.files.write('note', 'first'));
+  const work = await settle(readWork(lab));
+  expect(work.shape).toMatchObject({ profile: 'killercoda', controlPlanes: '1', workers: '1' });
+  expect(work.files.map(({ path }) => path).sort()).toEqual(['claim.yaml', 'note']);
+  const [snapshot, file] = [await settle(lab.snapshots.take('before')), await settle(lab.save())];
+  await student.sh('echo second > note');
+  await settle(lab.snapshots.restore(snapshot.id));
+  expect(await student.sh('cat /root/note; rm note')).toBe('first');
+  await lab.time.setRate(0);
+  await lab.load(file);
+  await settle(lab.ready);
+  expect(await student.sh('cat /root/note; k get pod web -o name')).toBe('firstpod/web\n');
+});
 
-test(
-  'a drill spares the node that sends the visits',
-  async () => {
-    const { trials } = await student.lab.drill({ actions: ['power-off'], limitSeconds: 30 });
-    expect(trials.map(({ machine }) => machine)).toEqual(['node01']);
-  },
-  BOOT_LIMIT_MS,
-);
+test('a drill spares the node that sends the visits', async () => {
+  const { trials } = await student.lab.drill({ actions: ['power-off'], limitSeconds: 30 });
+  expect(trials.map(({ machine }) => machine)).toEqual(['node01']);
+});
 
-test(
-  'one large node has no taint, and only worker nodes can join it',
-  async () => {
-    const { lab, settle } = student;
-    await settle(lab.reset({ profile: 'killercoda-4gb', workers: 0 }));
-    await expect(lab.machines.add({ role: 'control-plane' })).rejects.toThrow('only worker nodes');
-    await expect(lab.machines.remove('controlplane')).rejects.toThrow("runs the lab's terminals");
-    await settle(lab.machines.add({ role: 'worker' }));
-    expect(await student.sh(NODES)).toMatch(/^controlplane +172.30.1.2 +<none>\nnode01 +172.30.2.2 +<none>\n$/);
-    expect(await student.sh('k get node node01 -o jsonpath={.status.capacity.memory}')).toBe('4000000Ki');
-  },
-  BOOT_LIMIT_MS,
-);
+test('one large node has no taint, and only worker nodes can join it', async () => {
+  const { lab, settle } = student;
+  await settle(lab.reset({ profile: 'killercoda-4gb', workers: 0 }));
+  await expect(lab.machines.add({ role: 'control-plane' })).rejects.toThrow('only worker nodes');
+  await expect(lab.machines.remove('controlplane')).rejects.toThrow("runs the lab's terminals");
+  await settle(lab.machines.add({ role: 'worker' }));
+  expect(await student.sh(NODES)).toMatch(/^controlplane +172.30.1.2 +<none>\nnode01 +172.30.2.2 +<none>\n$/);
+  expect(await student.sh('k get node node01 -o jsonpath={.status.capacity.memory}')).toBe('4000000Ki');
+});
 
-test(
-  "the terminal's kubeadm stops and starts the node's kubelet",
-  async () => {
-    expect(await student.sh('kubeadm reset -f > /dev/null; systemctl is-active kubelet || true')).toBe('inactive\n');
-    const init = 'kubeadm init --ignore-preflight-errors NumCPU > /dev/null; cp /etc/kubernetes/admin.conf ~/.kube/config';
-    expect(await student.sh(`${init}; k get nodes -o name`)).toMatch(/^node\/controlplane$/m);
-  },
-  BOOT_LIMIT_MS,
-);
+test("the terminal's kubeadm stops and starts the node's kubelet", async () => {
+  expect(await student.sh('kubeadm reset -f > /dev/null; systemctl is-active kubelet || true')).toBe('inactive\n');
+  const init = 'kubeadm init --ignore-preflight-errors NumCPU > /dev/null; cp /etc/kubernetes/admin.conf ~/.kube/config';
+  expect(await student.sh(`${init}; k get nodes -o name`)).toMatch(/^node\/controlplane$/m);
+});

@@ -20,7 +20,7 @@ test('objects, and files that a full disk never took, arrive in another lab', as
     'configmap/kept\nnode/worker-1\ncached\n',
   );
   expect(Number((await second.run('date +%s')).stdout) * 1_000).toBeGreaterThan(first.lab.time.now);
-}, 120_000);
+});
 
 test('a machine that was off when its cluster was saved is off after loading', async () => {
   const { lab, settle, powerOff, powerOn } = await resumedCluster('saved while off', { workers: 1 });

@@ -1,6 +1,6 @@
 /** A cluster keeps answering while its users run into the limits on files, processes, logs and output. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
 
 describe('limits', () => {
@@ -13,7 +13,7 @@ describe('limits', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('limits', { controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('throttles the log of a pod that runs yes', async () => {
     await run('yes', 'yes');

@@ -1,6 +1,6 @@
 /** Objects that nodes and pods work with, through their whole life in the API: made, read, patched, replaced, found by label, removed as a collection. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'main', image: 'nginx' }] } };
@@ -60,7 +60,7 @@ describe('in the API', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('node objects', { controlPlanes: 1, workers: 2 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each(ROWS)('$name', async ({ path, object }) => {
     const labels = { life: 'one' };

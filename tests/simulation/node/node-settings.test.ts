@@ -3,7 +3,7 @@
 // @covers src/cluster/images/flannel-images.ts
 // @covers src/tools/node-tools/system/machine.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
 import { undoAfterTest } from '../undo.ts';
 
@@ -20,7 +20,7 @@ describe('a node', () => {
   beforeAll(async () => {
     student = await resumedCluster('node settings', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('cuts its pods off from other machines without ip_forward', async () => {
     const request = `curl -sS -m 2 ${await student.sh('kubectl get pod web -o jsonpath={.status.podIP}')}`;

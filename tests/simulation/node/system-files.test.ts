@@ -2,7 +2,7 @@
 // @covers src/os/shell/stdin-file.ts
 import { beforeAll, expect, it } from 'vitest';
 import { openTypist } from '../../terminal/typist.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../student.ts';
+import { bootedCluster, hereDocument, type Student } from '../student.ts';
 
 const OBJECTS = `
 apiVersion: v1
@@ -32,7 +32,7 @@ beforeAll(async () => {
   await student.sh('kubectl apply -f objects.yaml; kubectl run web --image nginx --port 80 --expose');
   await student.sh('kubectl run rocky --image rockylinux:9 -- sleep 1d');
   await student.sh('kubectl wait --for=condition=Ready pods --all; sleep 5; echo a >a');
-}, BOOT_LIMIT_MS);
+});
 
 it.each<[line: string, output: string | RegExp]>([
   [INSTALL, 'hi'],

@@ -12,7 +12,7 @@ const joinCommand = async (): Promise<string> => (await admin('kubeadm token cre
 
 beforeAll(async () => {
   student = await resumedCluster('certificates', { controlPlanes: 1, workers: 1 });
-}, 60_000);
+});
 
 it('uploads the certificates that the given configuration needs, with a token that has no other use', async () => {
   const key =
@@ -65,7 +65,7 @@ it('reloads the encryption configuration, and keeps it if the file becomes unusa
   expect(await student.sh('kubectl get --raw /metrics')).toMatch(/automatic_reloads_total\{.*"failure"\} 1/);
   expect(await student.sh('kubectl get --raw /.well-known/openid-configuration')).toContain('"jwks_uri":"https://keys.test/"');
   await configure('secretbox');
-}, 60_000);
+});
 
 it("replaces the cluster's CA", async () => {
   await undoAfterTest(student);

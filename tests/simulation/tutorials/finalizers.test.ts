@@ -1,6 +1,6 @@
 /** Finalizers hold a ServiceCIDR while Services use its addresses, and a Job's pod until it has a final phase. */
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
@@ -17,7 +17,7 @@ const deleteRange = (name: string): Promise<string> =>
 
 beforeAll(async () => {
   student = await resumedCluster('service ranges');
-}, BOOT_LIMIT_MS);
+});
 
 it.each(['Never', 'OnFailure'])('fails a deleted pod that never started, with restart policy %s', async (restartPolicy) => {
   const name = restartPolicy.toLowerCase();

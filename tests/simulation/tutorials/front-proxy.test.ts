@@ -1,12 +1,12 @@
 /** The components use the `--requestheader-*` flags that kubeadm gives them. */
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('front proxy', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const curl = (args: string, client = 'front-proxy-client'): Promise<string> =>
   student.sh(`ssh control-plane 'cd /etc/kubernetes/pki; curl -sk --cert ${client}.crt --key ${client}.key ${args}'`);

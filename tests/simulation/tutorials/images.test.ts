@@ -2,7 +2,7 @@
 // @covers src/os/shell/programs/net/plain-to-tls.ts
 import { beforeAll, expect, it } from 'vitest';
 import { openTypist } from '../../terminal/typist.ts';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../student.ts';
 
 const SITE = `
 ssl_certificate conf.d/tls.crt;
@@ -51,7 +51,7 @@ beforeAll(async () => {
     'kubectl wait --for condition=Ready pods --all --timeout 50s && sleep 2',
   ])
     await student.sh(line);
-}, BOOT_LIMIT_MS);
+});
 
 it.each([
   ['kubectl exec probe -- bash -c "nslookup kubernetes.default"', /Address: 10\.96\.0\.1\n/],

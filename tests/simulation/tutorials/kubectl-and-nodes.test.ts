@@ -1,7 +1,7 @@
 /** These tests cover kubectl's plugins and kubeconfigs, and the tools that exercises use on the workstation and on nodes. */
 // @covers src/tools/kubectl/plugins.ts
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../student.ts';
 import { undoAfterTest } from '../undo.ts';
 
 const FILES = {
@@ -28,7 +28,7 @@ beforeAll(async () => {
   for (const [path, text] of Object.entries(FILES)) await student.sh(hereDocument(path, text));
   await student.sh('for name in say-it say_so create-toy create get-toy; do cp bin/kubectl-say bin/kubectl-$name; done');
   await student.sh('chmod +x bin/*; sudo cp -p bin/* /usr/local/bin');
-}, BOOT_LIMIT_MS);
+});
 
 it.each<[string, string | RegExp]>([
   ['kubectl say a/b --loud it; echo $?', 'kubectl-say: a/b --loud it\n3\n'],

@@ -1,6 +1,6 @@
 /** A pod's security settings and rarer fields have their effect on its node. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 import { undoAfterTest } from '../undo.ts';
 
 const PROFILE = `#include <tunables/global>
@@ -69,7 +69,7 @@ describe('pods on a node', () => {
     await student.sh(`echo '${JSON.stringify({ apiVersion: 'v1', kind: 'List', items: PODS })}' | kubectl create -f -; sleep 20`);
     // A restarted kubelet would repeat these Events.
     await student.sh('kubectl get events -A --field-selector reason=LabLimitation -o name | cut -d. -f1 > limitations');
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     [inside('guarded', 'cat /proc/1/attr/current; touch /tmp/a.txt /tmp/a.md'), /^notes \(enforce\)\n$/],

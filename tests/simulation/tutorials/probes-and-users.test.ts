@@ -1,7 +1,7 @@
 /** Probes follow redirects, etcd runs as a workload, and containers get the users and files of their images. */
 // @covers src/cluster/images/etcd-image.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { resumedCluster, type Student } from '../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const pod = (name: string, container: object, spec: object = {}) => ({
@@ -43,7 +43,7 @@ describe('probes and users', () => {
   beforeAll(async () => {
     student = await resumedCluster('probes-and-users', { controlPlanes: 1, workers: 1 });
     await student.sh(`printf %s '${JSON.stringify({ apiVersion: 'v1', kind: 'List', items: PODS })}' | kubectl create -f -; sleep 12`);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     ['kubectl events --for pod/moved', /statuscode: 503/],

@@ -1,6 +1,6 @@
 /** A web server has certificates with and without alternative names, and PersistentVolumes that name a group. */
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../student.ts';
 
 const SITE = `
 server { listen 443 ssl; ssl_certificate conf.d/cn.crt; ssl_certificate_key conf.d/cn.key; return 200 served; }
@@ -50,7 +50,7 @@ beforeAll(async () => {
     'kubectl wait --for condition=Ready pod/web --timeout 50s && sleep 2',
   ])
     await student.sh(line);
-}, BOOT_LIMIT_MS);
+});
 
 const curl = (ca: string, host: string): string => `curl -sS --connect-to ::worker-1: --cacert site/${ca}.crt https://${host}`;
 

@@ -1,6 +1,6 @@
 /** The tutorials on DaemonSets and StatefulSets read a node's identity, break a probe and query a MySQL replica. */
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../student.ts';
 
 const POD = `
 apiVersion: v1
@@ -30,7 +30,7 @@ beforeAll(async () => {
     'kubectl wait --for condition=Ready pods --all --timeout 50s && sleep 2',
   ])
     await student.sh(line);
-}, BOOT_LIMIT_MS);
+});
 
 it('mounts the machine ID that the Node reports', async () => {
   const id = await student.sh('kubectl get node worker-1 -o jsonpath={.status.nodeInfo.machineID}');

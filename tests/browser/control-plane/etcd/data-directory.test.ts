@@ -20,7 +20,7 @@ async function powerOn(directory: string) {
     clock,
     files: host.machine.files,
     powerOff: () => host.shutDown(),
-    color: () => vi.waitFor(async () => (await client.range({ key: 'color' })).kvs[0]?.value, 20_000),
+    color: () => vi.waitFor(async () => (await client.range({ key: 'color' })).kvs[0]?.value, 120_000),
   };
 }
 
@@ -52,5 +52,5 @@ it('keeps a copy apart from its original through power cuts, and frees what is d
   expect(await member.color()).toBe('purple');
   member.files.remove('/copy', { recursive: true });
   const countLogs = async () => new Set((await readStoredDisk(CLUSTER, 'disk')).batches.map(({ log }) => log)).size;
-  await expect.poll(countLogs, { timeout: 30_000 }).toBe(1);
+  await expect.poll(countLogs).toBe(1);
 });

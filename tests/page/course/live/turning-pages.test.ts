@@ -40,12 +40,12 @@ test('volumes, files, probes and a Job are as they were after each click on Next
   const screen = page.frameLocator('iframe').locator('.xterm-rows');
   const run = (index: number) => page.locator('tabernetes-control').nth(index).getByRole('button', { name: /^Run/ }).click();
   await run(0);
-  await screen.getByText('ready-0').waitFor({ timeout: 120_000 });
+  await screen.getByText('ready-0').waitFor();
   let facts = '';
   for (const turn of turns) {
     await Promise.all([page.waitForEvent('load'), page.getByRole('link', { name: 'Next' }).click()]);
     await run(turn);
-    facts = await screen.getByText(new RegExp(`turn-${turn} .*end`)).innerText({ timeout: 120_000 });
+    facts = await screen.getByText(new RegExp(`turn-${turn} .*end`)).innerText();
     expect(facts).toMatch(/^turn-\d first mine kept true 0 false 0 true 0 true 0 start (done )?end/);
     if (turn > 1 && facts.includes('done')) break;
   }

@@ -36,5 +36,5 @@ test('a watch has to list again after a restore or a reload, and revisions jump 
   await tab.reload();
   await tab.ready();
   await restore();
-  await expect.poll(() => watch(second), { timeout: 30_000 }).toContain('"code":410');
+  await expect.poll(() => watch(second)).toContain('"code":410');
 });

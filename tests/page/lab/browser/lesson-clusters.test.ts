@@ -108,6 +108,8 @@ describe("a lesson's cluster", () => {
     await step("is prepared while the learner reads the lesson before it, and opens at the device's time", async () => {
       await visit(8, '?lesson=kill-the-etcd-leader');
       await open.page.evaluate(() => lab.lessons.state().then(() => (probe.pauses = 0)));
+      // Above real speed, time waits for a busy computer, which would otherwise cause an election by itself.
+      await open.page.evaluate(() => lab.time.setRate(2));
       const term = async () => (await open.machine('control-plane-1')).components.find(({ name }) => name === 'etcd')?.raft?.term;
       const termBefore = await term();
       await until('the second cluster has started', () => machineWorkers() === 12);
@@ -120,7 +122,7 @@ describe("a lesson's cluster", () => {
       expect(await started()).toBe(count);
       for (const where of ['', 'ssh worker-1']) {
         const seconds = Number(await open.sh(`${where} date +%s`));
-        expect(Math.abs(seconds * 1_000 - (await open.page.evaluate(() => Date.now())))).toBeLessThan(30_000);
+        expect(Math.abs(seconds * 1_000 - (await open.page.evaluate(() => Date.now())))).toBeLessThan(PATIENCE_MS);
       }
       await open.page.evaluate(() => lab.time.setRate(60));
       const after = await open.sh('sleep 60; kubectl get nodes; kubectl events --types=Warning; kubectl get pods -A');

@@ -29,12 +29,6 @@ const status =
   (response) =>
     response.writeHead(code, { 'content-type': 'text/html' }).end('<h1>Sorry</h1>');
 
-/** Shortens the loader's pauses and first time limits. Its last limit stays, so a busy machine causes no failure. */
-const HURRY = `{
-  const original = setTimeout;
-  globalThis.setTimeout = (run, ms, ...args) => original(run, [300, 600, 3000, 5000, 10000].includes(ms) ? ms / 10 : ms, ...args);
-}`;
-
 let site: string;
 let server: Awaited<ReturnType<typeof serveLab>>;
 let profile: Profile;
@@ -75,7 +69,6 @@ beforeAll(async () => {
     args: ['--disable-blink-features=ModuleMapDoNotCacheFailedFetch'],
   }));
   page.on('dialog', (leaving) => void leaving.accept());
-  await page.addInitScript(HURRY);
 });
 
 afterAll(async () => {
@@ -106,7 +99,6 @@ test('one stored cluster gets through failed files, an outage and a deployment',
   });
 
   await stepWithStalls('a program, a view and its style sheet load after a stall', async () => {
-    await Promise.all(page.workers().map((worker) => worker.evaluate(HURRY)));
     await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     once
       .set(/shared\/yq-/, stall)

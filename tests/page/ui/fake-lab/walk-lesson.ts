@@ -14,7 +14,7 @@ import type { RecordedSession } from './recorded-course.ts';
 import type { RecordedLab } from './recorded-lab.ts';
 
 /** Only a real problem lasts this long. */
-const LIMIT_MS = 20_000;
+const LIMIT_MS = 60_000;
 
 const nextFrame = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 

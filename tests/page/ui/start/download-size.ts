@@ -29,7 +29,13 @@ export async function weightAtFirstAnswer(
   served: readonly ServedFile[],
 ): Promise<{ downloadKiB: number; files: number; scriptMiB: number }> {
   const answerMs = await page.evaluate(firstAnswerMs, 50);
-  const download = { downloadKiB: served.reduce((sum, { bytes }) => sum + bytes, 0) / 1_024, files: served.length };
+  // A file counts once, because the page asks again for one that a busy machine loads slowly.
+  const sizes = new Map<string, number>();
+  for (const { path, bytes } of served.filter(({ atMs }) => atMs <= answerMs)) {
+    const name = path.split('?')[0]!;
+    sizes.set(name, Math.max(bytes, sizes.get(name) ?? 0));
+  }
+  const download = { downloadKiB: [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0) / 1_024, files: sizes.size };
   const ofPage = await page.evaluate(scriptSizes, answerMs);
   const ofWorkers = await Promise.all(page.workers().map((worker) => worker.evaluate(scriptSizes, answerMs)));
   // On a busy machine, the page requests a slow worker's files too, only to see whether the link is dead. It doesn't run them.

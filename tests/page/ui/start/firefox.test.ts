@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CURRENT, releaseNamed } from '#releases';
-import { firefoxPath, launchFirefox } from '../../firefox.ts';
+import { firefoxPath, launchFirefox, newTab } from '../../firefox.ts';
 import { PATIENCE_MS, SMALL, within } from '../../lab-page.ts';
 import { serveLab } from '../../serve.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
@@ -26,7 +26,7 @@ describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
   beforeAll(async () => {
     server = await serveLab();
     browser = await launchFirefox();
-    page = await browser.newPage();
+    page = await newTab(browser);
     await page.goto(server.url + SMALL);
     await ready();
   });

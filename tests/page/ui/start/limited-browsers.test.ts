@@ -86,7 +86,7 @@ test('without beforeunload, the files of a temporary cluster survive', async () 
   await open.ready();
   for (const text of ['first', 'second']) {
     await open.sh(`rm -f first; touch ${text}; echo ${text} > a.txt`);
-    await expect.poll(() => storedValues(page, 'files', ''), { timeout: 20_000 }).toMatchObject([{ data: `${text}\n` }, { path: text }]);
+    await expect.poll(() => storedValues(page, 'files', '')).toMatchObject([{ data: `${text}\n` }, { path: text }]);
   }
   await says('.work-notices').toBe('');
   await open.reload();

@@ -4,7 +4,7 @@
 // @covers src/tools/provisioning/cloud-manager-objects.ts
 import { beforeAll, expect, it } from 'vitest';
 import type { StoredLab } from '#lab';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -23,7 +23,7 @@ const alwaysAnswers = async () =>
 
 beforeAll(async () => {
   student = await bootedCluster('cloud', { cloudProvider: 'lab', proxyMode: 'nftables' });
-}, BOOT_LIMIT_MS);
+});
 
 it('has initialized and routed every node when it is ready', async () => {
   for (const { metadata, spec, status } of await student.list('/api/v1/nodes')) {

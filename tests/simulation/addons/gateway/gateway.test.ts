@@ -3,7 +3,7 @@
 // @covers src/cluster/lazy/gateway-programs.ts
 // @covers src/cluster/machines/outside-routes.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 import { step } from '../../step.ts';
 
@@ -106,7 +106,7 @@ describe('the gateway add-on', () => {
     await student.sh(
       "kubectl wait --for=condition=Programmed gateway/main; IP=$(kubectl get gateway main -o jsonpath='{..addresses[0].value}')",
     );
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     ['match.test/p/x', '', /by a/],

@@ -6,7 +6,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { openLater } from '../../open-later.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -59,7 +59,7 @@ describe('the ingress add-on', () => {
       "IP=$(kubectl get ingress web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')",
     ])
       await student.sh(line);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     ['web.test/a/x', '', /by a.*Host: web.test.*X-Forwarded-Proto: http\n/s],

@@ -1,6 +1,6 @@
 /** The logging add-on as a student meets it: last words found, agent and store killed and healed, and each loss said. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -21,7 +21,7 @@ describe('the logging add-on', () => {
   beforeAll(async () => {
     student = await resumedCluster('logging', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl apply -f addons/logging.yaml');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('collects lines through failures of its agent and its store', async () => {
     await step("has the control plane's lines and a deleted pod's last words", async () => {

@@ -2,7 +2,7 @@
 // @covers src/addons/base
 // @covers src/addons/prometheus/rules.ts
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
@@ -42,14 +42,14 @@ async function undoAndScrapeAfterTest(): Promise<void> {
   await undoAfterTest(student);
 }
 
-describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
+describe('monitoring', () => {
   let before: string;
   beforeAll(async () => {
     student = await resumedCluster('monitoring', { controlPlanes: 1, workers: 1 });
     before = await student.sh(EVERYTHING);
     await student.sh('kubectl apply -f addons/monitoring.yaml');
     await pass(60);
-  }, BOOT_LIMIT_MS);
+  });
 
   it('reaches every target from a worker', async () => {
     expect(await targetsUp()).toEqual(TARGETS);

@@ -1,7 +1,7 @@
 /** The image of Prometheus under a configuration of one's own: discovery, scraping and reloading. */
 // @covers src/addons/base
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -35,7 +35,7 @@ beforeAll(async () => {
   await student.sh(
     'kubectl run p --image=prom/prometheus --port=9090 --expose -- --web.enable-lifecycle && kubectl wait --for=condition=Ready pod/p',
   );
-}, BOOT_LIMIT_MS);
+});
 
 it('Prometheus goes from its default configuration to a new one, and keeps that after a bad one', async () => {
   await step('scrapes itself as it comes', async () => {

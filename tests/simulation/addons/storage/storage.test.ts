@@ -2,7 +2,7 @@
 // @covers src/kubernetes/client/csi.ts
 // @covers src/tools/provisioning/standard-storage-class.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const DRIVER = 'files.csi.tabernetes.example';
@@ -49,7 +49,7 @@ describe('storage', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('storage', { controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('binds a claim and a volume that name each other', async () => {
     await step('binds a claim to the volume that it names only if that is free and fits', async () => {

@@ -1,11 +1,11 @@
 /** A node's daemons read their flags as Go does, and warn about settings without effect. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('command lines', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);
 

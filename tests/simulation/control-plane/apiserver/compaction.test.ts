@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, machinesOf } from '../../control-plane.ts';
 import { etcdctlOn } from '../etcd/members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -44,7 +44,7 @@ describe('compaction by the API servers', () => {
       await student.simulation.run(15_000);
       await look();
     }
-  }, BOOT_LIMIT_MS);
+  });
 
   it('is done by one of them every five minutes, to where the store was five minutes before', async () => {
     expect(rounds.map(({ version }) => version)).toEqual([1, 2, 3]);

@@ -1,6 +1,6 @@
 /** Deployments, ReplicaSets, ReplicationControllers, DaemonSets and StatefulSets as a cluster runs them: whose pods are whose, and how new ones replace old. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { apply, conditionOf, neverReady, pod, podsOf, template, workload } from '../../workload.ts';
 
 /** Ready while a file is there that each container has at first. */
@@ -29,7 +29,7 @@ describe('workloads', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('workloads', { controlPlanes: 1, workers: 2 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each(['ReplicaSet', 'ReplicationController'])('a %s adopts the pods it selects, lets others go, and serves', async (kind) => {
     const app = kind.toLowerCase();

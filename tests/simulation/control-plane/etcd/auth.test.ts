@@ -1,7 +1,7 @@
 /** Authentication switched on under a cluster: the API server is known by the name in its certificate, and has to be somebody. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdctlOn } from './members.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const API_SERVER = 'kube-apiserver-etcd-client';
@@ -13,7 +13,7 @@ describe('a cluster whose etcd asks who is there', () => {
   beforeAll(async () => {
     student = await resumedCluster('auth', { controlPlanes: 1, workers: 0 });
     await student.sh('kubectl create configmap before');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('serves the API server only once it is a user', async () => {
     await step('shuts the API server out, which is no user, and lets it in again when authentication is off', async () => {

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, machinesOf } from '../../control-plane.ts';
 import { clientsOn, etcdctlOn } from './members.ts';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type Student } from '../../student.ts';
 
 /** A pod that tries etcd's port again and again, and writes a text that stands in no manifest: to its log and into its volume. */
 const CURIOUS = `
@@ -47,7 +47,7 @@ describe('the client port of etcd', () => {
     await student.eventually('the pod runs', 60_000, async () =>
       isRunningAndReady(await student.read('/api/v1/namespaces/default/pods/curious')),
     );
-  }, BOOT_LIMIT_MS);
+  });
 
   it('ends the handshake of a pod, and of whoever has a certificate of another authority', async () => {
     const tried = await student.run('kubectl exec curious -- wget -qO- https://10.0.0.11:2379/health');

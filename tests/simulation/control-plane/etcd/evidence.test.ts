@@ -27,7 +27,7 @@ describe('three members on blank machines', () => {
 
   beforeAll(async () => {
     hosts = await EtcdHosts.boot();
-  }, 60_000);
+  });
   afterAll(() => hosts.student.lab.close());
 
   it('log nothing while they are healthy, and then a clock that is ahead and a slow network', async () => {
@@ -172,7 +172,7 @@ describe("kubeadm's etcd", () => {
 
   beforeAll(async () => {
     student = await resumedCluster('etcd evidence', { controlPlanes: 1, workers: 1 });
-  }, 120_000);
+  });
   afterAll(() => student.lab.close());
 
   it.each([

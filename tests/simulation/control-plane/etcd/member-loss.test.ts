@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, isReadyAt, processesOf } from '../../control-plane.ts';
 import { etcdctlOn, memberOf, voterNames } from './members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -19,7 +19,7 @@ describe('a member whose data are lost or damaged', () => {
     student.lab.on('log', ({ machine, component, message, attributes }) => {
       if (machine === 'control-plane-3' && component === 'etcd') said.push(`${message} ${JSON.stringify(attributes ?? {})}`);
     });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('stops at a damaged log, and comes back as a new member', async () => {
     await step('refuses to start on a log that lost its integrity, in etcd’s words, while the others go on', async () => {

@@ -13,7 +13,7 @@ beforeAll(async () => {
   for (const host of ['a', 'b'])
     await on(host, 'apt-get update && apt-get install -y etcd-server etcd-client && etcdctl put a b && systemctl disable --now etcd');
   await on('a', `${start()}; etcdctl --endpoints=:2379 put color green`);
-}, 60_000);
+});
 afterAll(() => student.lab.close());
 
 it('stores binary keys and values', async () => {

@@ -12,7 +12,7 @@ const logAfterStart = (host: string, flags = ''): Promise<string> =>
 
 beforeAll(async () => {
   hosts = await EtcdHosts.boot();
-}, 60_000);
+});
 afterAll(() => hosts.student.lab.close());
 
 it('reconfigures a running cluster', async () => {

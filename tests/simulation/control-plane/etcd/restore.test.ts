@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, etcdLeaders, machinesOf, processesOf } from '../../control-plane.ts';
 import { etcdctlOn, voterNames } from './members.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
@@ -24,7 +24,7 @@ describe('a snapshot of a single member', () => {
   beforeAll(async () => {
     student = await resumedCluster('restore one', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl create configmap before');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('brings the old data back', async () => {
     await step('is saved by etcdctl and described by etcdutl', async () => {
@@ -98,7 +98,7 @@ describe('a Deployment that was deleted after the snapshot', () => {
     await student.sh('kubectl delete deployment kept');
     await student.sh('kubectl delete configmap before');
     await student.eventually('its pods are gone', 60_000, async () => (await pods()) === 0);
-  }, BOOT_LIMIT_MS);
+  });
 
   it('comes back with a restore', async () => {
     await step('runs again by itself where the restore raised the revision', async () => {
@@ -140,7 +140,7 @@ describe('a snapshot restored on three members', () => {
     await student.sh(etcdctlOn(hosts[0]!, `snapshot save ${BACKUP}`));
     await student.sh('kubectl create configmap after');
     await student.sh('kubectl delete configmap before');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('replaces the data of all three', async () => {
     await step('needs every API server and every member stopped first', async () => {

@@ -2,7 +2,7 @@
 // @covers src/cluster/units/load-balancer-units.ts
 import { beforeAll, expect, it } from 'vitest';
 import type { Lab } from '#lab';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 
 const BALANCER = 'load-balancer';
 let student: Student;
@@ -15,7 +15,7 @@ async function notReady(): Promise<string[]> {
 
 beforeAll(async () => {
   student = await resumedCluster('load-balancer-loss', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 type Act = (lab: Lab) => Promise<unknown>;
 const fault = (name: string, place: { component?: string; other?: string } = {}): [Act, Act] => [

@@ -11,7 +11,7 @@ import { step } from '../../step.ts';
 let student: Student;
 beforeAll(async () => {
   student = await bootedCluster('own balancer', { controlPlanes: 1, workers: 0 });
-}, 60_000);
+});
 afterAll(() => student.lab.close());
 
 it('runs a container with ctr, with its input and exit code, from an image of its own namespace', async () => {

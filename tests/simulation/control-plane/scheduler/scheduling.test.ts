@@ -1,6 +1,6 @@
 /** Where pods go in a cluster that is full or does not suit them, and who has to leave for whom. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, type ApiObject, type Student } from '../../student.ts';
 import { apply, conditionOf, pod, podsOf, workload } from '../../workload.ts';
 import { step } from '../../step.ts';
 
@@ -27,7 +27,7 @@ describe('scheduling', () => {
   beforeAll(async () => {
     student = await resumedCluster('scheduling', { controlPlanes: 1, workers: 1 });
     await apply(student, ...[1, 2, 3, 4].map((value) => priorityClass(`p${value}`, value)));
-  }, BOOT_LIMIT_MS);
+  });
 
   it('keeps to what a node has, to its labels, and to ports that are free on it', async () => {
     await student.sh('kubectl label node worker-1 color=blue');

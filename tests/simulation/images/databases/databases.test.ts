@@ -2,7 +2,7 @@
 // @covers src/cluster/lazy
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -80,7 +80,7 @@ describe('small databases', () => {
       'for i in mariadb rabbitmq memcached apache/kafka bitnami/redis; do kubectl run ${i#*/} --image $i --env REDIS_PASSWORD=pw --restart Never; done',
     );
     await student.simulation.run(60_000);
-  }, BOOT_LIMIT_MS);
+  });
 
   it('pass their probes, and demand a password', async () => {
     expect(await typed('kubectl get sts --no-headers | cut -c1-11', 'kubectl logs mariadb | grep -o ".ERROR.*"')).toMatchInlineSnapshot(`

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { memoryStore } from '#lab';
 import { simulatedLab } from '#lab/simulated';
-import { atTheKeyboard, BOOT_LIMIT_MS, hereDocument, prepared, type Student } from '../../student.ts';
+import { atTheKeyboard, hereDocument, prepared, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const PATHS = { '/healthz': { status: 500, after: '20s' }, '/api/*': 'api of $(HOSTNAME)', '/api/gone': { status: 410, answer: 'gone' } };
@@ -52,7 +52,7 @@ const get = (pod: string, target: string): Promise<string> =>
 const demo = (path: string): Promise<string> =>
   student.sh(`kubectl exec two -- curl -sw '%{http_code}' $(kubectl get pod demo -o jsonpath={.status.podIP}):8080${path}`);
 
-beforeAll(() => visit(IMAGES), BOOT_LIMIT_MS);
+beforeAll(() => visit(IMAGES));
 afterAll(() => student.lab.close());
 
 test("a course's images run as it describes them", async () => {

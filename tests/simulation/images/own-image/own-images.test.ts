@@ -1,7 +1,7 @@
 /** Images that ConfigMaps define: the five examples of the home directory, the other keys, and what is said of a bad definition. */
 // @covers src/kubernetes/api/own-images.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -19,7 +19,7 @@ describe('an own image', () => {
   beforeAll(async () => {
     student = await resumedCluster('own images', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl apply -f images && kubectl rollout status deploy/slow');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('fails or starts at the time that its definition gives', async () => {
     await student.sh('kubectl delete -f images --cascade=foreground && kubectl apply -f images && sleep 9', 120_000);

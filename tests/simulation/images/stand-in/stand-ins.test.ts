@@ -1,6 +1,6 @@
 /** Stand-ins as manifests meet them: commands, probes and ports, and a chain of services that breaks and heals. */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 
 const pod = (name: string, container: string, spec = ''): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}-0, labels: {app: ${name}}}\nspec: {${spec} containers: [{name: ${name}, image: acme/${name}, ${container}}]}`;
@@ -31,7 +31,7 @@ const MANIFESTS = [
   pod('tool', 'args: [sh, -c, "echo mine; /bin/sleep 9999"]'),
 ];
 
-describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
+describe('stand-ins', () => {
   let student: Student;
   const curl = (words: string): string => `kubectl exec tool-0 -- curl -s ${words}`;
   const shows = (line: string, pattern: RegExp): Promise<number> =>
@@ -45,7 +45,7 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
   beforeAll(async () => {
     student = await resumedCluster('stand-ins', { controlPlanes: 1, workers: 1 });
     await deploy();
-  }, BOOT_LIMIT_MS);
+  });
 
   it('run what they know of a command, and have nothing that the manifest does not name', async () => {
     expect(await student.sh('kubectl logs front-0')).toMatch(/^prepared$[^]*port 80 and port 8080/m);

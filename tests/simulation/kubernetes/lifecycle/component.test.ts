@@ -3,7 +3,7 @@
 // @covers src/kubernetes/client/component.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { componentMachine } from '#lifecycle';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 import { LifecycleWatcher } from './lifecycle-watcher.ts';
 import { changeDelay } from './mutate.ts';
 import { definedStates } from './states.ts';
@@ -21,7 +21,7 @@ describe('the component machine', () => {
   beforeAll(async () => {
     student = await bootedCluster('component', { controlPlanes: 1, workers: 1 });
     watcher = new LifecycleWatcher(student, 'component');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('has exactly one actor for each component on the map', async () => {
     for (const { name, components } of await student.lab.machines.list())

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdMemberMachine } from '#lifecycle';
 import { etcdctlOn, memberOf } from '../../control-plane/etcd/members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 import { LifecycleWatcher } from './lifecycle-watcher.ts';
 import { removeTransition } from './mutate.ts';
 import { definedStates } from './states.ts';
@@ -33,7 +33,7 @@ describe('the etcd member machine', () => {
   beforeAll(async () => {
     student = await bootedCluster('etcd-member', { controlPlanes: 3, workers: 1 });
     watcher = new LifecycleWatcher(student, 'etcd-member');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('goes through every state', async () => {
     await undoAfterTest(student);

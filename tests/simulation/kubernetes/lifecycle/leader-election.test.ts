@@ -1,7 +1,7 @@
 /** The leader election machine in a running cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { leaderElectionMachine } from '#lifecycle';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 import { LifecycleWatcher } from './lifecycle-watcher.ts';
 import { removeTransition } from './mutate.ts';
 import { definedStates } from './states.ts';
@@ -18,7 +18,7 @@ describe('the leader election machine', () => {
   beforeAll(async () => {
     student = await bootedCluster('leader-election', { controlPlanes: 1, workers: 1 });
     watcher = new LifecycleWatcher(student, 'leader-election');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('goes through every state, and decides whether the scheduler works', async () => {
     await step('keeps renewals out of the history', async () => {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ContainerStatus, Pod } from '#api';
 import type { management } from '#contracts';
 import { containerMachine, podMachine } from '#lifecycle';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { changeDelay, removeTransition } from './mutate.ts';
 import { definedStates, SeenStates } from './states.ts';
 import { step } from '../../step.ts';
@@ -83,7 +83,7 @@ async function expectAgreement(): Promise<void> {
 
 beforeAll(async () => {
   student = await resumedCluster('pod lifecycles', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 describe('the machines of pods and containers', () => {

@@ -2,7 +2,7 @@
 // @covers src/cluster/images
 // @covers src/control-plane/scheduler/plugins/dynamic-resources.ts
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 let student: Student;
@@ -47,7 +47,7 @@ async function installKubelet(minor: string): Promise<void> {
 function useCluster(kubernetesVersion: string): void {
   beforeAll(async () => {
     student = await resumedCluster('components', { kubernetesVersion, controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
   afterAll(() => student.lab.close());
 }
 

@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { CURRENT } from '#releases';
 import { openTerminal } from '../../lab/snapshots/resumed.ts';
-import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';
+import { resumedCluster } from '../../student.ts';
 import { on, UPGRADE_LIMIT_MS } from '../../tools/kubeadm/upgrade/upgrade-steps.ts';
 
 /** The helpers would otherwise name the current release. */
 const UNNAMED = { kubernetesVersion: undefined };
 
-test('kubeadm join skips the work that a phase had in 1.33', { timeout: BOOT_LIMIT_MS }, async () => {
+test('kubeadm join skips the work that a phase had in 1.33', async () => {
   const { sh, lab } = await resumedCluster('old phases', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35', keepsRemoved: true });
   const worker = (line: string): Promise<string> => sh(on('worker-1', `${line} 2>&1`), UPGRADE_LIMIT_MS);
   const join = (await sh(on('control-plane', 'kubeadm token create --print-join-command'))).trim();
@@ -28,7 +28,7 @@ test('kubeadm join skips the work that a phase had in 1.33', { timeout: BOOT_LIM
   lab.close();
 });
 
-test("a kubectl image without a tag has the cluster's release", { timeout: BOOT_LIMIT_MS }, async () => {
+test("a kubectl image without a tag has the cluster's release", async () => {
   const { sh, lab } = await resumedCluster('old image', { controlPlanes: 1, workers: 1, ...UNNAMED });
   expect(await sh('kubectl run k --attach --restart=Never --image=bitnami/kubectl -- version')).toContain('Client Version: v1.33.');
   lab.close();
@@ -36,7 +36,7 @@ test("a kubectl image without a tag has the cluster's release", { timeout: BOOT_
 
 const PLAIN = { kubernetesVersion: CURRENT, keepsRemoved: true };
 
-test.each([UNNAMED, PLAIN])('kubectl works after your own kubeadm init with %o', { timeout: BOOT_LIMIT_MS }, async (spec) => {
+test.each([UNNAMED, PLAIN])('kubectl works after your own kubeadm init with %o', async (spec) => {
   const student = await resumedCluster('old logins', spec);
   const plane = (line: string): Promise<string> => student.sh(`ssh control-plane '${line}' 2>&1`, UPGRADE_LIMIT_MS);
   const get = 'kubectl get ns default -o name';
@@ -59,21 +59,17 @@ test.each([UNNAMED, PLAIN])('kubectl works after your own kubeadm init with %o',
   student.lab.close();
 });
 
-test.each([true, false])(
-  "a command that needs 1.33's packages names the parameter: %s",
-  { timeout: BOOT_LIMIT_MS },
-  async (keepsRemoved) => {
-    const { run, lab } = await resumedCluster('old packages', { ...PLAIN, keepsRemoved });
-    const hasNote = async (line: string): Promise<boolean> =>
-      (await run(on('control-plane', line))).stderr.includes('?kubernetesVersion=1.33');
-    for (const line of [
-      'apt-get install -y kubeadm=1.33.14-*',
-      'kubeadm upgrade plan v1.33.14',
-      'kubeadm upgrade apply -y v1.33.14',
-      'kubeadm init --kubernetes-version 1.33.4',
-    ])
-      expect(await hasNote(line), line).toBe(keepsRemoved);
-    expect(await hasNote('apt-get install -y kubeadm=1.99.0-1.1')).toBe(false);
-    lab.close();
-  },
-);
+test.each([true, false])("a command that needs 1.33's packages names the parameter: %s", async (keepsRemoved) => {
+  const { run, lab } = await resumedCluster('old packages', { ...PLAIN, keepsRemoved });
+  const hasNote = async (line: string): Promise<boolean> =>
+    (await run(on('control-plane', line))).stderr.includes('?kubernetesVersion=1.33');
+  for (const line of [
+    'apt-get install -y kubeadm=1.33.14-*',
+    'kubeadm upgrade plan v1.33.14',
+    'kubeadm upgrade apply -y v1.33.14',
+    'kubeadm init --kubernetes-version 1.33.4',
+  ])
+    expect(await hasNote(line), line).toBe(keepsRemoved);
+  expect(await hasNote('apt-get install -y kubeadm=1.99.0-1.1')).toBe(false);
+  lab.close();
+});

@@ -6,7 +6,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { memoryStore } from '#lab';
 import { simulatedLab } from '../../simulated-lab.ts';
-import { atTheKeyboard, BOOT_LIMIT_MS, prepared, READY_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { atTheKeyboard, prepared, READY_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 
 const SPEC = { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 };
 const UPSTREAM =
@@ -107,19 +107,19 @@ const CASES: readonly (readonly [line: string, strict: string, tolerant?: string
   ],
 ];
 
-describe.each([false, true])('with keepsRemoved: %s', { timeout: BOOT_LIMIT_MS }, (keepsRemoved) => {
+describe.each([false, true])('with keepsRemoved: %s', (keepsRemoved) => {
   let student: Student;
   beforeAll(async () => {
     student = await resumedCluster('wrong manifests', { ...SPEC, keepsRemoved });
     for (const line of SETUP) await student.sh(line);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.for(CASES)('%s', async ([line, strict, tolerant = strict]) => {
     expect(await student.sh(`{ ${line}; } 2>&1 || true`)).toMatch(new RegExp(keepsRemoved ? tolerant : strict, 's'));
   });
 });
 
-it('tolerates mistakes in a cluster that an earlier version stored, until it is reset', { timeout: BOOT_LIMIT_MS }, async () => {
+it('tolerates mistakes in a cluster that an earlier version stored, until it is reset', async () => {
   const store = memoryStore();
   (await simulatedLab('earlier', SPEC, store, { prepared })).lab.close();
   await store.save({ ...(await store.load())!, refusesMistakes: undefined });

@@ -2,7 +2,7 @@
 // @covers src/tools/kubeadm/commands/certs.ts
 // @covers src/tools/provisioning/certificates
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const KUBELET_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';
@@ -41,12 +41,12 @@ async function cureByHand(student: Student, holders: readonly string[], kubelets
   expect(expiredOn(student)).toEqual([]);
 }
 
-describe('with stacked etcd', { timeout: BOOT_LIMIT_MS }, () => {
+describe('with stacked etcd', () => {
   let student: Student;
   beforeAll(async () => {
     student = await bootedCluster('expiry', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl run web --image=nginx:1.27 && kubectl wait --for=condition=Ready pod/web');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('expired certificates stop kubectl but not the pods, and the documented cure ends the fault', async () => {
     const containers = await student.sh('ssh worker-1 crictl ps -q');
@@ -104,17 +104,13 @@ describe('with stacked etcd', { timeout: BOOT_LIMIT_MS }, () => {
   });
 });
 
-it(
-  'with external etcd, the cure also works after a cold start',
-  async () => {
-    const student = await bootedCluster('expiry', { topology: 'external', controlPlanes: 1, etcdMembers: 1, workers: 1 });
-    await student.settle(student.lab.machines.expireCertificates());
-    await reload(student);
-    await student.simulation.run(60_000);
-    expect(await student.sh('ssh control-plane kubeadm certs check-expiration')).toMatch(/apiserver-etcd-client .* 364d +etcd-ca +yes/);
-    expect(await student.sh('ssh worker-1 journalctl -u kubelet -n 9')).toMatch(/bootstrap client certificate in \S+ is expired/);
-    await cureByHand(student, ['etcd-1', 'control-plane'], false);
-    await expectWorking(student, 'cured');
-  },
-  BOOT_LIMIT_MS,
-);
+it('with external etcd, the cure also works after a cold start', async () => {
+  const student = await bootedCluster('expiry', { topology: 'external', controlPlanes: 1, etcdMembers: 1, workers: 1 });
+  await student.settle(student.lab.machines.expireCertificates());
+  await reload(student);
+  await student.simulation.run(60_000);
+  expect(await student.sh('ssh control-plane kubeadm certs check-expiration')).toMatch(/apiserver-etcd-client .* 364d +etcd-ca +yes/);
+  expect(await student.sh('ssh worker-1 journalctl -u kubelet -n 9')).toMatch(/bootstrap client certificate in \S+ is expired/);
+  await cureByHand(student, ['etcd-1', 'control-plane'], false);
+  await expectWorking(student, 'cured');
+});

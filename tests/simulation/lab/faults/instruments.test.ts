@@ -5,7 +5,7 @@
 // @covers src/tools/node-tools/system/sysstat.ts
 // @covers src/addons/prometheus/exporters/node-exporter.ts
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 const WRITERS =
@@ -48,7 +48,7 @@ beforeAll(async () => {
   await student.sh('kubectl wait --for=condition=Ready pod/exporter');
   await student.sh('kubectl create clusterrolebinding reader --clusterrole=cluster-admin --serviceaccount=default:default');
   token = (await student.sh('kubectl create token default')).trim();
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 it('the instruments show no waiting on a healthy machine', async () => {

@@ -4,7 +4,7 @@
 // @covers src/os/host/storage/disk-queue.ts
 // @covers src/tools/node-tools/system
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
@@ -14,7 +14,7 @@ const setLatency = (ms: number): Promise<unknown> => settle(Promise.all(MEMBERS.
 const onMember = (line: string): Promise<string> => student.sh(`ssh etcd-1 '${line}' 2>&1`);
 const exited = (): Promise<string> => student.sh('ssh control-plane crictl ps -a --state exited');
 
-describe('a slow disk', { timeout: BOOT_LIMIT_MS }, () => {
+describe('a slow disk', () => {
   beforeAll(async () => {
     student = await resumedCluster('slow disk', {
       topology: 'external',
@@ -22,7 +22,7 @@ describe('a slow disk', { timeout: BOOT_LIMIT_MS }, () => {
       etcdMembers: 3,
       workers: 0,
     });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('refuses a latency that is out of range, or meant for another fault', async () => {
     for (const ms of [-1, NaN, 60_001]) await expect(student.lab.disk.latency('etcd-1', ms)).rejects.toThrow('from 0 to 60000');

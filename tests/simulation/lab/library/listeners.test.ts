@@ -16,7 +16,6 @@ import { createLab, createPreparedClusters, type LabListener } from '../../../..
 const SPEC = { kubernetesVersion: CURRENT, workers: 0 } as const;
 const SECRETS = '/api/v1/namespaces/default/secrets';
 const UPGRADE = { connection: 'Upgrade', upgrade: 'websocket', 'sec-websocket-key': 'a2V5', 'sec-websocket-version': '13' };
-const PATIENCE = { timeout: 30_000 };
 
 const prepared = createPreparedClusters();
 const lab = await createLab(SPEC, { prepared, limitMs: 20_000 });
@@ -87,7 +86,7 @@ test('time follows real time until the last listener closes', async () => {
   expect(await statusOf(second, '/api', certificateIn(first.kubeconfig))).toBe(401);
   await first.close();
   const startMs = lab.time.now;
-  await expect.poll(() => lab.time.now - startMs, PATIENCE).toBeGreaterThan(100);
+  await expect.poll(() => lab.time.now - startMs).toBeGreaterThan(100);
   await second.close();
   const endMs = lab.time.now;
   await sleep(100);
@@ -138,7 +137,7 @@ test('a lab can have the real date, and disposing of it ends its watches and cal
   await sleep(300);
   const restoredMs = Date.now();
   await own.snapshots.restore(id);
-  await expect.poll(() => own.time.now, PATIENCE).toBeGreaterThanOrEqual(restoredMs);
+  await expect.poll(() => own.time.now).toBeGreaterThanOrEqual(restoredMs);
   await own.time.setRate(1);
   const outside = once((await send(listener, `${SECRETS}?watch=1`)).resume(), 'error');
   const inside = expect((await own.fetch(`${SECRETS}?watch=1`)).text()).rejects.toThrow('the lab was closed');

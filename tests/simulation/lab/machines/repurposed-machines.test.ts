@@ -5,7 +5,6 @@ import { memoryStore } from '#lab';
 import { drawnComponents } from '../../../../src/ui/model/cluster-summary.ts';
 import { withRunningRole } from '../../../../src/ui/model/machine-roles.ts';
 import { travelerAt, type Traveler } from '../snapshots/resumed.ts';
-import { BOOT_LIMIT_MS } from '../../student.ts';
 import { simulatedLab } from '../../simulated-lab.ts';
 import { step } from '../../step.ts';
 
@@ -23,7 +22,7 @@ async function cardAfter(name: string, script?: string): Promise<{ role: string;
 beforeAll(async () => {
   student = travelerAt(await simulatedLab('repurposed', SPEC, store, { resume: true }));
   await student.settle(student.lab.ready);
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 it('a control plane node becomes a worker and then a blank machine', async () => {

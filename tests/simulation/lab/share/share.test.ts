@@ -19,7 +19,7 @@ beforeAll(async () => {
   await from.settle(from.lab.ready);
   to = await simulatedLab('to', { workers: 0 });
   await to.settle(to.lab.ready);
-}, 180_000);
+});
 
 const MANIFESTS = `
 kind: PersistentVolumeClaim
@@ -59,7 +59,7 @@ test('the export holds what the student created and nothing that the cluster ass
   );
   expect(yaml).toContain('a: "yes"');
   await sh(to, 'kubectl create --validate=strict -f -', yaml);
-}, 120_000);
+});
 
 test('a link brings files byte for byte, as they were edited, and leaves out commands that would wait', async () => {
   expect((await from.settle(readWork(from.lab))).files).toEqual([]);
@@ -86,4 +86,4 @@ test('a link brings files byte for byte, as they were edited, and leaves out com
   const look = `sha256sum 'a b/odd' bytes note; stat -c %a 'a b/odd' .`;
   expect(await sh(to, look)).toBe(await sh(from, look));
   expect(await sh(to, 'cat /tmp/seen')).toBe('edited\n\nend\n');
-}, 120_000);
+});

@@ -7,7 +7,7 @@ import { createSimulation } from '#host/simulated';
 import { decodeSnapshot, memoryStore, STORED_FORMAT } from '#lab';
 import { simulatedLab } from '#lab/simulated';
 import { resumableCluster } from '../../../fixtures/old-clusters/index.ts';
-import { atTheKeyboard, BOOT_LIMIT_MS } from '../../student.ts';
+import { atTheKeyboard } from '../../student.ts';
 import { travelerAt } from './resumed.ts';
 
 const KINDS = ['stored cluster', 'snapshot'];
@@ -41,7 +41,7 @@ it.each(KINDS)('starts the scripts in a %s of format 7 once more, and continues 
   lab.close();
 });
 
-it.each(KINDS)('resumes a %s of format 6', { timeout: BOOT_LIMIT_MS }, async (kind) => {
+it.each(KINDS)('resumes a %s of format 6', async (kind) => {
   const { lab, settle, sh, eventually, run, store } = await open(kind, resumableCluster());
   expect(await sh('cat note.txt; kubectl exec client -- cat /tmp/state')).toBe('homework\nrunning\n');
   expect(await sh('kubectl exec client -- wget -qO- web')).toContain('Welcome to nginx');
@@ -59,7 +59,7 @@ it.each(KINDS)('resumes a %s of format 6', { timeout: BOOT_LIMIT_MS }, async (ki
   lab.close();
 });
 
-it("keeps the routes and the FORWARD chain's policy of format 6", { timeout: BOOT_LIMIT_MS }, async () => {
+it("keeps the routes and the FORWARD chain's policy of format 6", async () => {
   const { wallMs, snapshot } = resumableCluster();
   const dropping = JSON.parse(JSON.stringify(snapshot).replace(/(policy\\":\\")ACCEPT/g, '$1DROP')) as unknown[];
   const simulation = createSimulation({ seed: 'old', turn: (callback) => void setImmediate(callback), startWallMs: wallMs });

@@ -6,7 +6,7 @@ import { labFile } from '#lab/file';
 import { simulatedLab } from '#lab/simulated';
 import { DAY_MS, savedCluster, TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { movedOn, openLater } from '../../open-later.ts';
-import { atTheKeyboard, BOOT_LIMIT_MS, bootedCluster } from '../../student.ts';
+import { atTheKeyboard, bootedCluster } from '../../student.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const PEM_BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
@@ -37,7 +37,7 @@ const identityOf = (certificate: X509Certificate): unknown[] => [
   certificate.publicKey.export({ type: 'spki', format: 'pem' }),
 ];
 
-it('a cluster that a01ce7ec saved opens, and can build images', { timeout: 2 * BOOT_LIMIT_MS }, async () => {
+it('a cluster that a01ce7ec saved opens, and can build images', async () => {
   const student = atTheKeyboard(await simulatedLab('format 3', { controlPlanes: 1, workers: 0 }));
   const { lab, settle, sh } = student;
   await settle(lab.ready);
@@ -48,7 +48,7 @@ it('a cluster that a01ce7ec saved opens, and can build images', { timeout: 2 * B
   lab.close();
 });
 
-describe('a cluster that bad3f7c saved', { timeout: 2 * BOOT_LIMIT_MS }, () => {
+describe('a cluster that bad3f7c saved', () => {
   it.each([
     ['400 days', 400 * DAY_MS],
     ['25 years', 2.5 * TEN_YEARS_MS],
@@ -89,40 +89,36 @@ describe('a cluster that bad3f7c saved', { timeout: 2 * BOOT_LIMIT_MS }, () => {
   });
 });
 
-it(
-  'a cluster that was set up again with kubeadm gets its own CA and its users renewed, and the learner keeps what they made or broke',
-  async () => {
-    const student = await bootedCluster('own-ca', { controlPlanes: 1, workers: 1 });
-    const { lab, sh } = student;
-    await sh('ssh worker-1 kubeadm reset -f && ssh control-plane kubeadm reset -f');
-    await sh('ssh control-plane kubeadm init --control-plane-endpoint 10.0.0.10 --pod-network-cidr 10.244.0.0/16', 300_000);
-    await sh('ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config');
-    await sh('ssh worker-1 "$(ssh control-plane kubeadm token create --print-join-command)"', 120_000);
-    await sh('ssh control-plane kubeadm kubeconfig user --client-name jane > jane.conf');
-    await sh(`for part in certificate key; do awk "/client-$part-data/ {print \\$2}" jane.conf | base64 -d > jane.$part; done`);
-    for (const [user, isEmbedded] of [
-      ['jane', true],
-      ['jane-by-file', false],
-    ])
-      await sh(
-        `kubectl config set-credentials ${user} --client-certificate jane.certificate --client-key jane.key --embed-certs=${isEmbedded}`,
-      );
-    await sh('kubectl config set-context jane --cluster kubernetes --user jane && kubectl config use-context jane');
-    const reissue = 'openssl req -new -key front-proxy-client.key -subj /CN=front-proxy-client | openssl x509 -req -days 0';
+it('a cluster that was set up again with kubeadm gets its own CA and its users renewed, and the learner keeps what they made or broke', async () => {
+  const student = await bootedCluster('own-ca', { controlPlanes: 1, workers: 1 });
+  const { lab, sh } = student;
+  await sh('ssh worker-1 kubeadm reset -f && ssh control-plane kubeadm reset -f');
+  await sh('ssh control-plane kubeadm init --control-plane-endpoint 10.0.0.10 --pod-network-cidr 10.244.0.0/16', 300_000);
+  await sh('ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config');
+  await sh('ssh worker-1 "$(ssh control-plane kubeadm token create --print-join-command)"', 120_000);
+  await sh('ssh control-plane kubeadm kubeconfig user --client-name jane > jane.conf');
+  await sh(`for part in certificate key; do awk "/client-$part-data/ {print \\$2}" jane.conf | base64 -d > jane.$part; done`);
+  for (const [user, isEmbedded] of [
+    ['jane', true],
+    ['jane-by-file', false],
+  ])
     await sh(
-      `ssh control-plane 'cd /etc/kubernetes/pki; ${reissue} -CA front-proxy-ca.crt -CAkey front-proxy-ca.key -out front-proxy-client.crt'`,
+      `kubectl config set-credentials ${user} --client-certificate jane.certificate --client-key jane.key --embed-certs=${isEmbedded}`,
     );
-    await sh(`ssh control-plane 'sed -i 3d /etc/kubernetes/pki/etcd/healthcheck-client.crt'`);
-    const own = `cat jane.conf; ssh control-plane 'cd /etc/kubernetes/pki; cat front-proxy-client.crt etcd/healthcheck-client.crt'`;
-    const before = await sh(own);
-    await lab.time.setRate(0);
-    await lab.load(await movedOn(await lab.save(), TEN_YEARS_MS));
-    await student.simulation.run(60_000);
-    const renewed = await sh('kubectl --user kubernetes-admin get lease -n kube-node-lease worker-1 -o jsonpath={.spec.renewTime}');
-    expect(lab.time.now - Date.parse(renewed)).toBeLessThan(20_000);
-    expect(await sh(own)).toBe(before);
-    for (const user of ['jane', 'jane-by-file']) expect(await sh(`kubectl --user ${user} auth whoami`)).toMatch(/Username +jane\n/);
-    expect((await lab.fetch('/api/v1/nodes')).status).toBe(200);
-  },
-  2 * BOOT_LIMIT_MS,
-);
+  await sh('kubectl config set-context jane --cluster kubernetes --user jane && kubectl config use-context jane');
+  const reissue = 'openssl req -new -key front-proxy-client.key -subj /CN=front-proxy-client | openssl x509 -req -days 0';
+  await sh(
+    `ssh control-plane 'cd /etc/kubernetes/pki; ${reissue} -CA front-proxy-ca.crt -CAkey front-proxy-ca.key -out front-proxy-client.crt'`,
+  );
+  await sh(`ssh control-plane 'sed -i 3d /etc/kubernetes/pki/etcd/healthcheck-client.crt'`);
+  const own = `cat jane.conf; ssh control-plane 'cd /etc/kubernetes/pki; cat front-proxy-client.crt etcd/healthcheck-client.crt'`;
+  const before = await sh(own);
+  await lab.time.setRate(0);
+  await lab.load(await movedOn(await lab.save(), TEN_YEARS_MS));
+  await student.simulation.run(60_000);
+  const renewed = await sh('kubectl --user kubernetes-admin get lease -n kube-node-lease worker-1 -o jsonpath={.spec.renewTime}');
+  expect(lab.time.now - Date.parse(renewed)).toBeLessThan(20_000);
+  expect(await sh(own)).toBe(before);
+  for (const user of ['jane', 'jane-by-file']) expect(await sh(`kubectl --user ${user} auth whoami`)).toMatch(/Username +jane\n/);
+  expect((await lab.fetch('/api/v1/nodes')).status).toBe(200);
+});

@@ -1,6 +1,6 @@
 /** A stored cluster boots as after a power cut. When it is called ready, it works. */
 import { expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 
 /** Answers the lab time until it is ready. */
 async function reopen({ lab, settle }: Student): Promise<number> {
@@ -24,15 +24,10 @@ test.each([1, 3])(
     await student.sh('kubectl create deployment next --image=nginx:1.27 && kubectl rollout status deployment/next');
     expect(student.lab.time.now - readyMs).toBeLessThan(2_000);
   },
-  BOOT_LIMIT_MS,
 );
 
-test(
-  'without its controller manager it becomes ready all the same',
-  async () => {
-    const student = await bootedCluster('reopened', { controlPlanes: 1, workers: 1 });
-    await student.sh('ssh control-plane rm /etc/kubernetes/manifests/kube-controller-manager.yaml && sleep 30');
-    expect(await reopen(student)).toBeLessThan(35_000);
-  },
-  BOOT_LIMIT_MS,
-);
+test('without its controller manager it becomes ready all the same', async () => {
+  const student = await bootedCluster('reopened', { controlPlanes: 1, workers: 1 });
+  await student.sh('ssh control-plane rm /etc/kubernetes/manifests/kube-controller-manager.yaml && sleep 30');
+  expect(await reopen(student)).toBeLessThan(35_000);
+});

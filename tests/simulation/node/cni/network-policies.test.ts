@@ -1,7 +1,7 @@
 /** NetworkPolicies as courses practise them: who reaches whom, typed at the workstation of one shared cluster. */
 // @covers src/tools/provisioning/node-network-access.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 
@@ -29,7 +29,7 @@ describe('pods under network policies', () => {
     await student.sh(
       'kubectl wait --for=condition=Ready pod/db pod/friend pod/stranger && kubectl -n far wait --for=condition=Ready pod/guest',
     );
-  }, BOOT_LIMIT_MS);
+  });
 
   it('all reach each other without one', async () => {
     expect([await reach('friend', 'http://db'), await reach('guest -n far', 'http://db.default')]).toEqual([0, 0]);

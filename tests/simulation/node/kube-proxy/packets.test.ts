@@ -4,7 +4,7 @@
 import type { LabEvents } from '#lab';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { byIptables, byIpvs, byNftables } from './printed-rules.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
+import { bootedCluster, hereDocument, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 /** Node and namespace of each pod. */
@@ -116,7 +116,7 @@ beforeAll(async () => {
   const each = '{range .items[*]}{.metadata.name}={.status.podIP}{.spec.clusterIP}{.status.addresses[0].address} {end}';
   for (const [, name, address] of (await student.sh(`kubectl get nodes,pods,services -A -o jsonpath='${each}'`)).matchAll(/(\S+)=(\S+)/g))
     addresses[name!] ??= address!;
-}, BOOT_LIMIT_MS);
+});
 
 it('IPVS takes the pods in turn, and counts', async () => {
   await switchTo('ipvs');
@@ -138,7 +138,7 @@ describe.each(MODES)('in the mode %s', (mode, tool, follow) => {
   beforeAll(async () => {
     await switchTo(mode);
     for (const node of ['worker-1', 'worker-2']) printed[node] = await student.sh(`ssh ${node} ${tool}`);
-  }, BOOT_LIMIT_MS);
+  });
 
   it('only its own tool shows Services, and only iptables has node ports on localhost', async () => {
     expect(await student.sh('ssh worker-1 curl -s localhost:10249/proxyMode')).toBe(mode);

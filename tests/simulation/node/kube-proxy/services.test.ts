@@ -3,7 +3,7 @@
 // @covers src/addons/coredns/index.ts
 // @covers src/os/shell/programs/net
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 import { apply, fieldBecomes, fieldOf, neverReady, outputOf, pod } from '../../workload.ts';
 
@@ -44,7 +44,7 @@ describe('in the network of a cluster', () => {
     const pods = await student.list('/api/v1/namespaces/default/pods?labelSelector=app%3Dweb');
     webNode = pods[0]!.spec.nodeName;
     otherNode = webNode === 'worker-1' ? 'worker-2' : 'worker-1';
-  }, BOOT_LIMIT_MS);
+  });
 
   it('names lead to Services, to the pods of a headless one, and on to other names', async () => {
     const [pod] = await student.list('/api/v1/namespaces/default/pods?labelSelector=app%3Dweb');

@@ -2,7 +2,7 @@
 // @covers src/os/host/machine/capabilities.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToEnd, type OneShot, type Outcome } from './one-shot-pods.ts';
-import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';
+import { resumedCluster } from '../../student.ts';
 
 const PRINT = ['sh', '-c', 'env | sort'];
 const field = (name: string, fieldPath: string): object => ({ name, valueFrom: { fieldRef: { fieldPath } } });
@@ -194,7 +194,7 @@ describe('a container', () => {
   beforeAll(async () => {
     const student = await resumedCluster('pod surroundings', { controlPlanes: 1, workers: 1 });
     outcomes = await runToEnd(student, [...PRINTING, ...USERS, ...ENDING], OBJECTS);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([...PRINTING, ...USERS].map(({ name, prints }) => [name, prints!] as const))('%s', (name, prints) => {
     const { log } = outcomes.get(name)!;

@@ -1,6 +1,6 @@
 /** Makes all the mistakes of `mistakes.ts` at once on one cluster, and compares what a learner sees with what a real cluster shows. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../../student.ts';
+import { hereDocument, resumedCluster, type Student } from '../../student.ts';
 import { MISTAKES } from './mistakes.ts';
 
 let student: Student;
@@ -33,7 +33,7 @@ beforeAll(async () => {
   await student.simulation.run(75_000);
   watched = await student.sh('cat watched');
   events = await student.sh(`kubectl get events -o jsonpath='{range .items[*]}{.involvedObject.name} {.reason} {.message}{"\\n"}{end}'`);
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 test.each(MISTAKES)('a watch shows the real sequence for $name', ({ name, source, rows, event }) => {

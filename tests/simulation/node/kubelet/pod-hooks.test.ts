@@ -1,6 +1,6 @@
 /** What belongs to a container beside its command: hooks that call others, containers that look into it, paths in its volumes, and its end. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -28,7 +28,7 @@ describe('beside its command', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('pod hooks', { controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('a container has hooks that run a command or send a request, after its start and before its end', async () => {
     await apply(podOf('listener', { image: AGNHOST, command: undefined, args: ['netexec'] }));

@@ -1,6 +1,6 @@
 /** What a node does with its pods: containers added while they run, live configuration, memory and disk that run out. */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Student } from '../../student.ts';
+import { resumedCluster, hereDocument, isRunningAndReady, type Student } from '../../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -58,7 +58,7 @@ describe('pods on a node', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('pod life', { controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('see a changed ConfigMap in their volume, but not where they mounted a single file of it', async () => {
     await startConfigured();

@@ -1,6 +1,6 @@
 /** Probes, restarts and init containers: pods run beside each other for some minutes, then each is looked at. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject } from '../../student.ts';
+import { resumedCluster, hereDocument, type ApiObject } from '../../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -187,7 +187,7 @@ describe('a pod after two minutes', () => {
     await student.simulation.run(120_000);
     events = await student.list('/api/v1/namespaces/default/events');
     for (const [at, { name }] of WATCHED.entries()) pods.set(name, (await student.read(`${PODS}/watched-${at}`))!);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each(WATCHED.map(({ name, holds }) => [name, holds] as const))('%s', (name, holds) => {
     const pod = pods.get(name)!;

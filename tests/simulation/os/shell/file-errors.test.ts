@@ -6,7 +6,7 @@ import { seededRandom } from '#host';
 import { busyboxPrograms, quoteForShell } from '#shell';
 import { workstationPrograms } from '../../../../src/cluster/shells/workstation-shell.ts';
 import { allBuiltins } from '../../../../src/os/shell/builtins/index.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { NODE_FILE_OPTIONS, SHELL_FORMS, WORKSTATION_FILE_OPTIONS } from './file-error-lines.ts';
 
 const SEED = process.env['SEED'] ?? 'files';
@@ -40,7 +40,7 @@ beforeAll(async () => {
   await student.sh('kubectl create configmap config --from-literal a=b; helm create /tmp/chart; openssl genrsa -out /tmp/key 2048');
   for (const [name, image] of Object.entries(IMAGES)) await student.sh(`echo '${JSON.stringify(podOf(name, image))}' | kubectl apply -f -`);
   await student.sh('kubectl wait --for=condition=Ready pods --all');
-}, BOOT_LIMIT_MS);
+});
 
 /** Each command meets each kind of target. The seed chooses where on its command line. */
 function linesFor(command: string, readOnly: string): string[] {
@@ -80,7 +80,7 @@ async function programsIn(shell: string): Promise<string[]> {
   return [...new Set(listing.trim().split('\n'))];
 }
 
-describe('a file that is missing, read-only, full or a directory', { timeout: 120_000 }, () => {
+describe('a file that is missing, read-only, full or a directory', () => {
   const ofWorkstation = [...workstationPrograms(() => Promise.reject(new Error('only the names are used'))).keys()];
   const isHarmless = (name: string): boolean => !POWER_COMMANDS.includes(name);
 

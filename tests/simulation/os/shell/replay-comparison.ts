@@ -4,7 +4,7 @@ import { findUnusedOptions, replayComparison } from '../../../real/shell/compare
 
 /** Defines the tests that replay what the real programs answered to a comparison's generated command lines. */
 export function describeComparison(comparison: Comparison): void {
-  describe(comparison.name, { timeout: 60_000 }, () => {
+  describe(comparison.name, () => {
     it('gives the recorded answers', async () => {
       expect(await replayComparison(comparison)).toEqual([]);
     });

@@ -4,7 +4,7 @@
 // @covers src/tools/node-tools/systemctl
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { openTerminal, travelerAt, type Traveler } from '../../lab/snapshots/resumed.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument } from '../../student.ts';
+import { bootedCluster, hereDocument } from '../../student.ts';
 import { step } from '../../step.ts';
 
 let student: Traveler;
@@ -21,7 +21,7 @@ async function reboot(): Promise<void> {
 
 beforeAll(async () => {
   student = travelerAt(await bootedCluster('units', { controlPlanes: 0, workers: 0, hosts: ['box'] }));
-}, BOOT_LIMIT_MS);
+});
 afterEach(() => expect(student.errors.splice(0)).toEqual([]));
 
 describe('a unit', () => {
@@ -177,7 +177,7 @@ describe('a unit', () => {
     expect(await run('systemctl start again; sleep 0.2; systemctl stop again; sleep 3; systemctl is-active again')).toBe('inactive\n');
   });
 
-  it('stays under the limits for processes and output', { timeout: BOOT_LIMIT_MS }, async () => {
+  it('stays under the limits for processes and output', async () => {
     // After a reboot, the journal has exactly one start of sshd.
     await reboot();
     await write(

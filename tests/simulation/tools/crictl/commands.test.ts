@@ -1,12 +1,12 @@
 /** crictl on a running node changes only what it was asked to change. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('command lines', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);
 
@@ -18,7 +18,7 @@ describe('crictl', () => {
   beforeAll(async () => {
     await student.sh('kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready --timeout=100s', 120_000);
     await crictl('pull busybox:1.36');
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     ['stop ""', 'ID cannot be empty'],

@@ -7,7 +7,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { memoryStore } from '#lab';
 import { simulatedLab } from '#lab/simulated';
-import { atTheKeyboard, BOOT_LIMIT_MS, hereDocument, prepared, type Student } from '../../student.ts';
+import { atTheKeyboard, hereDocument, prepared, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const cluster = { controlPlanes: 1, workers: 1 };
@@ -46,7 +46,7 @@ beforeAll(async () => {
   await visit();
   await student.sh('mkdir -p app/sub && cd app && echo a > a.txt && echo b > sub/b.log && touch main.go && echo secret > ~/outside');
   await student.sh(`echo '**/*.log' > .dockerignore && ln -s ../outside up && ln -s ~/outside absolute && cd`);
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 test('a node gets an image after a push or a load, as its pull policy says', async () => {

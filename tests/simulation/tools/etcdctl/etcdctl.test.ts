@@ -2,13 +2,13 @@
 // @covers src/cluster/lazy/workstation-tools.ts
 // @covers src/cluster/shells
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('command lines', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);
 

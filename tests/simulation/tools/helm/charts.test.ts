@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { archiveOf } from '#shell';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 
 const CHART_FILE = '{apiVersion: v2, name: app, version: 1.0.0}';
 
@@ -10,7 +10,7 @@ let student: Student;
 beforeAll(async () => {
   // Only on 1.33 does Helm assume another version than the cluster's, which shows where a version came from.
   student = await bootedCluster('helm-charts', { kubernetesVersion: '1.33', controlPlanes: 1, workers: 0 });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 /** Writes app.tgz, with a Chart.yaml unless the files have their own. */

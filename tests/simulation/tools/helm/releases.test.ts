@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../real/helm-release-steps.ts';
 import { bootWithChart, labHelm, runScenario, TRANSCRIPTS_FOLDER } from '../../../real/helm-transcripts.ts';
-import { BOOT_LIMIT_MS, type Student } from '../../student.ts';
+import { type Student } from '../../student.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await bootWithChart();
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 async function errorOf(line: string): Promise<string | undefined> {

@@ -2,7 +2,7 @@
 // @covers src/cluster/images/flannel-images.ts
 // @covers src/tools/kubeadm/commands/init.ts
 import { beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
+import { bootedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const HOSTS = ['oak', 'elm'];
@@ -40,7 +40,7 @@ beforeAll(async () => {
     await on(host, `echo "deb [signed-by=/etc/k.gpg] ${REPOSITORY}/ /" > /etc/apt/sources.list.d/k.list`);
     await on(host, 'apt-get update && apt-get install -y kubeadm');
   }
-}, BOOT_LIMIT_MS);
+});
 
 test('kubeadm builds a cluster on two blank machines', async () => {
   await step('the preflight checks name what a blank machine lacks', async () => {

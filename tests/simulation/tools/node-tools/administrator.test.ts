@@ -9,7 +9,7 @@
 // @covers src/tools/kubeadm/join/kubelet-start.ts
 // @covers src/tools/node-tools/packages/unit-texts.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
 import { outputOf } from '../../workload.ts';
@@ -18,7 +18,7 @@ let student: Student;
 
 beforeAll(async () => {
   student = await resumedCluster('administrator', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 /** A command in the container of a system pod. */
 const within = (pod: string, command: string): string => `kubectl exec -n kube-system ${pod} -- ${command}`;

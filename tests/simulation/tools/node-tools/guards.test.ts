@@ -2,7 +2,7 @@
 // @covers src/os/shell/programs/net
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 
 /** Everything that the lines below could change. */
 const STATE =
@@ -21,7 +21,7 @@ describe('the tools of a node', () => {
     );
     await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
     before = await student.sh(onNode(STATE));
-  }, BOOT_LIMIT_MS);
+  });
 
   const upgrade =
     'kubeadm=$(apt-cache madison kubeadm | cut -d"|" -f2 | tr -d " " | grep -vxF "$(dpkg -s kubeadm | sed -n "s/Version: //p")" | head -1)';

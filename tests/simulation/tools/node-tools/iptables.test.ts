@@ -1,12 +1,12 @@
 /** iptables and iptables-save list kube-proxy's rules on a running node. */
 // @covers src/tools/node-tools/firewall/listing.ts
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { resumedCluster, type Student } from '../../student.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await resumedCluster('command lines', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 
 const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);
 

@@ -19,7 +19,7 @@ beforeAll(async () => {
   const spec = { controlPlanes: 0, workers: 0, hosts: ['a', 'b'] } as const;
   site = await simulatedLab('tools', spec, undefined, { downloads: (url) => Promise.resolve(SUPPLIED[url]) });
   await site.settle(site.lab.ready, 60_000, 'ssh works');
-}, 60_000);
+});
 afterAll(() => site.lab.close());
 
 const DENIED = /Permission denied \(publickey\)/;

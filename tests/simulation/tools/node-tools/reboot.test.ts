@@ -3,7 +3,7 @@
 // @covers src/os/systemd
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openTypist } from '../../../terminal/typist.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { bootedCluster, type Student } from '../../student.ts';
 
 let student: Student;
 const states: string[] = [];
@@ -15,7 +15,7 @@ beforeAll(async () => {
     ({ name, state }) => void (name === 'worker-1' && state !== (states.at(-1) ?? 'running') && states.push(state)),
   );
   student.lab.on('error', ({ message }) => errors.push(message));
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => {
   student.lab.close();
   expect(errors).toEqual([]);

@@ -1,9 +1,9 @@
 /** `lab.fetch` follows the workstation's kubeconfig, unless that would cost it the view of the cluster. */
 import { expect, it } from 'vitest';
 import { kubeconfigServer } from '../../../../src/ui/model/machine-roles.ts';
-import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';
+import { resumedCluster } from '../../student.ts';
 
-it('follows a kubeconfig that appears or changes, but not a broken or restricted one', { timeout: BOOT_LIMIT_MS }, async () => {
+it('follows a kubeconfig that appears or changes, but not a broken or restricted one', async () => {
   const { lab, sh, settle, list, powerOff } = await resumedCluster('kubeconfig', { workers: 1 });
   const nodeCount = async (): Promise<number> => (await list('/api/v1/nodes')).length;
   await sh('cp .kube/config good');

@@ -2,7 +2,7 @@
 // @covers src/images/catalog/entries
 // @covers src/images/catalog/entries/guestbook.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -17,7 +17,7 @@ describe('the guestbook', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('guestbook', { controlPlanes: 3, workers: 3 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('keeps answering through a rollout and failures', async () => {
     await step('is applied from the manifests of the home directory and becomes ready', async () => {

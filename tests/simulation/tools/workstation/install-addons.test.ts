@@ -21,7 +21,7 @@ beforeAll(async () => {
   world.lab.on('notice', ({ message }) => notices.push(message));
   await world.settle(world.lab.ready, 300_000);
   noticesOfFirstBoot = [...notices];
-}, 180_000);
+});
 
 test('all are up without workers when the lab is ready, and an unknown name is told', async () => {
   expect(noticesOfFirstBoot).toEqual([expect.stringMatching(/^The add-on "constructor" doesn't exist.*metrics-server/)]);
@@ -55,4 +55,4 @@ test('a later boot leaves removed add-ons away and edited files alone, and renew
   expect(await out('kubectl get clusterrole dashboard-viewer')).toContain('NotFound');
   expect(await out('cat addons/dashboard.yaml addons/metrics-server.yaml')).toBe(`mine\n${addonManifests['metrics-server']}`);
   expect(notices.join()).not.toContain("didn't start");
-}, 120_000);
+});

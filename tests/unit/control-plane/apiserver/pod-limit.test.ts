@@ -24,7 +24,7 @@ describe('a cluster with almost 6,000 pods', () => {
     });
     await first.etcd.txn({ compare: [], success: puts, failure: [] });
     lab = await startLab({ etcd: first.etcd, clock: first.clock, seed: 'second' });
-  }, 60_000);
+  });
 
   // Loading 6,000 pods is slow, so the tests share them. Their names start with p, and all others are removed.
   afterEach(async () => {

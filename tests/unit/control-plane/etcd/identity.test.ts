@@ -110,5 +110,5 @@ describe('with kubeadm’s certificates', () => {
     await expect(settle(client(etcdCa.issue('x', [], ['client auth']), [otherCa.certificate]).range({ key: 'a' }))).rejects.toThrow(
       'certificate signed by unknown authority',
     );
-  }, 60_000);
+  });
 });

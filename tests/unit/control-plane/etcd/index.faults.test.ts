@@ -179,11 +179,11 @@ describe('a cluster whose members lose power, freeze and are cut off', () => {
       const { acknowledged } = await ordeal(seed, 20);
       expect(acknowledged).toBeGreaterThan(10);
     }
-  }, 90_000);
+  });
 
   it('lives the same life again with the same seed', async () => {
     const lives = [];
     for (let life = 0; life < 2; life++) lives.push(await ordeal('twice', 12));
     expect(lives[0]).toEqual(lives[1]);
-  }, 60_000);
+  });
 });

@@ -1,6 +1,7 @@
 /** What code blocks hold, in the styles that courses use. */
 import { expect, test } from 'vitest';
 import { fileNameNear, fillPlaceholders, readBlock } from '#code-blocks';
+import { withinCpuSeconds } from '../../cpu-limit.ts';
 
 function commandsOf(...args: Parameters<typeof readBlock>): string[] {
   const block = readBlock(...args);
@@ -151,8 +152,8 @@ test('a value stays text wherever it goes', () => {
   );
 });
 
-test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', { timeout: 10_000 }, (piece) => {
-  expect(readBlock(`$ ls ${piece.repeat(100_000)}.`).kind).toBe('commands');
+test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', (piece) => {
+  expect(withinCpuSeconds(10, () => readBlock(`$ ls ${piece.repeat(100_000)}.`)).kind).toBe('commands');
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readBlock, type Surroundings } from '#code-blocks';
+import { withinCpuSeconds } from '../../cpu-limit.ts';
 
 const DOCKERFILE = 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/';
 const PYTHON = 'from flask import Flask\napp = Flask(__name__)';
@@ -38,6 +39,6 @@ test.each<[string, string, Surroundings]>([
   [`# tabernetes: skip\n${DOCKERFILE}`, '', {}],
 ])('%j is not a file', (text, language, near) => expect(read(text, language, near)).toEqual({ kind: 'text' }));
 
-test.each(['a\n', 'ARG a\n', 'name: a\n', ' ', 'a'])('reads a long run of %j', { timeout: 10_000 }, (piece) => {
-  expect(read(`x\n${piece.repeat(20_000)}!`, 'yaml', { before: piece.repeat(20_000) }).kind).toBe('text');
+test.each(['a\n', 'ARG a\n', 'name: a\n', ' ', 'a'])('reads a long run of %j', (piece) => {
+  expect(withinCpuSeconds(10, () => read(`x\n${piece.repeat(20_000)}!`, 'yaml', { before: piece.repeat(20_000) })).kind).toBe('text');
 });

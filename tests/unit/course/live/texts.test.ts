@@ -21,7 +21,7 @@ test.each([
 
 test('German has every text', () => expect(Object.keys(de)).toEqual(Object.keys(LIVE_TEXTS)));
 
-test('the script stays under 20 KiB with all texts in another alphabet', { timeout: 60_000 }, async () => {
+test('the script stays under 20 KiB with all texts in another alphabet', async () => {
   const russian = `Выполнить|Выполнить снова|Остановить|Отмена|В очереди|Выполняется|Готово|Ошибка|Ожидаемая ошибка|Остановлено
     Заполните {0}|Открыть в редакторе|Перейти в лабораторию|Лаборатория Kubernetes|Лаборатория загружается…
     Не удалось загрузить лабораторию с {0}. Проверьте подключение.|Лаборатория не принимает команды с этой страницы: {0}

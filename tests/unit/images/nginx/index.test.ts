@@ -52,7 +52,7 @@ describe('nginx, compared with the real one', () => {
     sh = await container('nginx:1.27');
     await sh(['mkdir -p /srv/www/dir', ...Object.entries(recording.files).map(([name, text]) => write(`/srv/${name}`, text))].join('; '));
     await sh(`${write('/srv/site.conf', recording.site)}; nginx -c /srv/nginx.conf`);
-  }, 60_000);
+  });
 
   it.each(recording.requests)('answers curl %s', async (args, expected) => {
     expect(essentials(await sh(`curl -si ${args}`))).toBe(expected);

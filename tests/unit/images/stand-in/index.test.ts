@@ -133,7 +133,7 @@ it.each(['gosu', 'su-exec'])('%s runs a command as the user', async (name) => {
   expect(await outcomeOf('postgres:14.5', { command, env: POSTGRES })).toMatch(/^Error 3 .*I am postgres/);
 });
 
-describe('a well-known image', { timeout: 60_000 }, () => {
+describe('a well-known image', () => {
   const TAGS: Record<string, string> = {
     'library/elasticsearch': ':8.15.5',
     'library/kibana': ':8.15.5',

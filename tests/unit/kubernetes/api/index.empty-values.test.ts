@@ -96,4 +96,4 @@ it('survives an empty value in any field', () => {
   }
   expect(count).toBeGreaterThan(3_000);
   expect(crashes).toEqual([]);
-}, 120_000);
+});

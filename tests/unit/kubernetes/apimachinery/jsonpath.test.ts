@@ -57,4 +57,4 @@ describe('JSONPath templates', () => {
 it('JSONPath stops when unions keep doubling the values', () => {
   const data: unknown = JSON.parse(`${'['.repeat(40)}${']'.repeat(40)}`);
   expect(() => parseJsonPath(`{${'[0,0,0,0,0,0,0,0]'.repeat(12)}}`).execute(data)).toThrow('finds more than 5000000 values');
-}, 60_000);
+});

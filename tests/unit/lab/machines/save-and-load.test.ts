@@ -84,7 +84,7 @@ test('a bad file is refused with a sentence', async () => {
   ];
   for (const [bad, sentence] of refused) await expect(lab.load(bad)).rejects.toThrow(sentence);
   await expectUntouched();
-}, 60_000);
+});
 
 const full = (): Promise<void> => Promise.reject(new Error('no space left on device'));
 

@@ -5,12 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { FILE_SPACE_BYTES } from '#host';
 import { createWorkbench } from './workbench.ts';
 
-const SLOW = { timeout: 60_000 };
 const NO_SPACE = 'No space left on device';
 const EXHAUSTED = 'bash: line 1: memory exhausted';
 const repeated = (text: string): string => `$(printf '%20000s' | tr ' ' '${text}')`;
 
-describe('a refusal', SLOW, () => {
+describe('a refusal', () => {
   it.each([
     ['dd if=/dev/zero of=big bs=1M count=1024', `dd: error writing 'big': ${NO_SPACE}`],
     ['dd if=/dev/zero of=big bs=1G count=1', `dd: error writing 'big': ${NO_SPACE}`],
@@ -81,7 +80,7 @@ describe('a refusal', SLOW, () => {
   });
 });
 
-describe('within the limits', SLOW, () => {
+describe('within the limits', () => {
   it.each([
     ['echo {1..200000} | wc -w', '200000\n'],
     ["timeout 0.1 bash -c 'x=$(cat /dev/zero)'; echo $?", '124\n'],
@@ -105,7 +104,7 @@ describe('within the limits', SLOW, () => {
   });
 });
 
-describe('a disk that is almost full', SLOW, () => {
+describe('a disk that is almost full', () => {
   const AVAILABLE = "df -k /tmp | tail -1 | awk '{print $2, $4}'";
   const nearlyFull = async (line: string): ReturnType<Awaited<ReturnType<typeof createWorkbench>>['alone']> =>
     (await createWorkbench()).alone(`cd /tmp; truncate -s 131000K big; ${line}`);
@@ -131,7 +130,7 @@ describe('a disk that is almost full', SLOW, () => {
   });
 });
 
-describe('a fork bomb', SLOW, () => {
+describe('a fork bomb', () => {
   it('of functions dies out', async () => {
     const bench = await createWorkbench();
     const { stdout, stderr } = await bench.alone(':(){ :|:& };:; sleep 2; echo alive | cat');

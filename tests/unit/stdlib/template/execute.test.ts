@@ -35,6 +35,6 @@ test.each([
   ['{{range 99999999999}}{{end}}', 'exceeded maximum number of steps'],
   ['{{$x := "a"}}{{range 99}}{{$x = print $x $x}}{{end}}', 'memory exhausted'],
   ['{{define "a"}}{{template "a"}}{{end}}{{template "a"}}', 'exceeded maximum template depth'],
-])('%s is stopped', { timeout: 60_000 }, (source, message) => {
+])('%s is stopped', (source, message) => {
   expect(() => render(source)).toThrow(message);
 });

@@ -7,10 +7,6 @@ const PORT = 9;
 const SERVER = '10.0.0.1';
 const CLIENT = '10.0.0.2';
 const RATE = 2;
-/** Less than what the keeper waits before it asks machines that said nothing. */
-const PATIENCE_MS = 1_000;
-
-const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** A server that reads and says nothing, a client linked to it, and who keeps their time at twice the real one. */
 async function keptMachines() {
@@ -19,6 +15,9 @@ async function keptMachines() {
   const [server, client] = [await createBareMachine(SERVER, 'granted'), await createBareMachine(CLIENT, 'granted')];
   const attach = (name: string, host: BrowserMachine): void => {
     const { port1, port2 } = new MessageChannel();
+    // The keeper's reminder would hide a machine that fails to report, so it isn't delivered.
+    const post = port2.postMessage.bind(port2);
+    port2.postMessage = (message: { kind: string }) => void (message.kind === 'ask' || post(message));
     host.attachTime(port1);
     keeper.attach(name, port2);
   };
@@ -36,11 +35,7 @@ async function keptMachines() {
 /** Sees lab time get on by 200 ms, or fails. */
 async function expectTimeToGoOn(keeper: ReturnType<typeof createTimeKeeper>): Promise<void> {
   const { labMs } = keeper.status();
-  const deadline = performance.now() + PATIENCE_MS;
-  while (keeper.status().labMs < labMs + 200) {
-    if (performance.now() > deadline) expect.fail(`time stands at ${keeper.status().labMs} lab ms`);
-    await rest(10);
-  }
+  await expect.poll(() => keeper.status().labMs, { interval: 10 }).toBeGreaterThanOrEqual(labMs + 200);
 }
 
 describe('granted time', () => {

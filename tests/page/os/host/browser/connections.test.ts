@@ -1,6 +1,6 @@
 /** The wire between real workers: what a dead process, a dead machine and a cut link look like from outside, and that every wait ends. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openLab, until, type LabPage } from '../../../lab-page.ts';
+import { openLab, SMALL, until, type LabPage } from '../../../lab-page.ts';
 import { step, STORY } from '../../../story.ts';
 
 declare global {
@@ -8,13 +8,26 @@ declare global {
     /** Renewals of the controller manager's Lease as a watch told them, by resource version. */
     renewals: { version: number; renewMs: number; heardMs: number }[];
     watchEnded: string | undefined;
+    timed: typeof timed;
   }
 }
 
-/** How a call ended and how long it took, in lab and real milliseconds. */
+/** How a call ended and how long it took, in lab milliseconds. */
 interface Ended {
   readonly outcome: string;
   readonly labMs: number;
+}
+
+/** Runs in the page, and steps the paused lab until `work` has ended. So the lab time that it takes doesn't depend on the computer's speed. */
+async function timed<Result>(work: () => Promise<Result>): Promise<{ outcome: Result; labMs: number }> {
+  const { rate } = lab.time;
+  await lab.time.setRate(0);
+  let hasEnded = false;
+  const ending = work().finally(() => (hasEnded = true));
+  let labMs = 0;
+  for (; !hasEnded; labMs += 100) await lab.time.step(100);
+  await lab.time.setRate(rate);
+  return { outcome: await ending, labMs };
 }
 
 describe('the wire of one control plane and one worker', () => {
@@ -24,21 +37,23 @@ describe('the wire of one control plane and one worker', () => {
   const dial = (machine: string, port: number): Promise<Ended> =>
     tab.page.evaluate(
       async ([name, to]) => {
-        const startMs = lab.time.now;
         const service = (await lab.dial(name, to)) as { call(method: string, request: unknown): Promise<unknown> };
-        const outcome = await service.call('Maintenance.Status', {}).then(
-          () => 'answered',
-          (error: unknown) => (error as Error).message,
+        return window.timed(() =>
+          service.call('Maintenance.Status', {}).then(
+            () => 'answered',
+            (error: unknown) => (error as Error).message,
+          ),
         );
-        return { outcome, labMs: lab.time.now - startMs };
       },
       [machine, port] as const,
     );
   const kubectl = (line: string) => tab.run(`kubectl --request-timeout=3s ${line}`);
 
   beforeAll(async () => {
-    tab = await openLab();
+    // Above real speed, time waits for the slowest machine.
+    tab = await openLab(`${SMALL}&speed=2`);
     await tab.ready();
+    await tab.page.evaluate(`void (window.timed = ${timed})`);
   });
   afterAll(() => tab?.close());
 
@@ -72,16 +87,22 @@ describe('the wire of one control plane and one worker', () => {
     // The watch starts with the Lease as it is, which may still have the time at which the cluster was prepared.
     const renewals = () => tab.page.evaluate(() => window.renewals.slice(1));
     await until('two renewals', async () => (await renewals()).length >= 2);
-    await tab.page.evaluate(() => lab.network.partition(['workstation'], ['control-plane']));
-    const cutMs = await tab.page.evaluate(() => lab.time.now);
-    // What the workstation had got before the cut is in the page once it has answered.
-    await tab.sh('sleep 0.2');
-    const heard = (await renewals()).length;
-    await until('the cut lasts', () => tab.page.evaluate((endMs) => lab.time.now > endMs, cutMs + 7_000));
-    expect((await renewals()).length).toBe(heard);
-    expect((await kubectl('get nodes')).exitCode).not.toBe(0);
-    const healedMs = await tab.page.evaluate(() => lab.time.now);
-    await tab.page.evaluate(() => lab.network.heal());
+    const { cutMs, healedMs, heardDuringCut, exitCode } = await tab.page.evaluate(async () => {
+      const { outcome } = await window.timed(async () => {
+        await lab.network.partition(['workstation'], ['control-plane']);
+        const cutMs = lab.time.now;
+        // What the workstation had got before the cut is in the page once it has answered.
+        await lab.run('sleep 0.2');
+        const heard = window.renewals.length;
+        const { exitCode } = await lab.run('sleep 7; kubectl --request-timeout=3s get nodes');
+        const seen = { cutMs, healedMs: lab.time.now, heardDuringCut: window.renewals.length - heard, exitCode };
+        await lab.network.heal();
+        return seen;
+      });
+      return outcome;
+    });
+    expect(heardDuringCut).toBe(0);
+    expect(exitCode).not.toBe(0);
     const after = await until('the watch goes on', async () => {
       const seen = await renewals();
       return seen.some(({ renewMs }) => renewMs > healedMs) ? seen : undefined;
@@ -130,13 +151,8 @@ describe('the wire of one control plane and one worker', () => {
       const firstRow = new Promise<void>((resolve) => (isThere = resolve));
       const answer = lab.run('kubectl --server https://10.0.0.11:6443 get nodes -w', { session: 'under-way', onOutput: () => isThere() });
       await firstRow;
-      await lab.machines.powerOff('control-plane');
-      const startMs = lab.time.now;
-      await lab.time.setRate(60);
-      const ended = await answer;
-      const passedMs = lab.time.now - startMs;
-      await lab.time.setRate(1);
-      return { ...ended, labMs: passedMs };
+      const { outcome, labMs } = await window.timed(() => lab.machines.powerOff('control-plane').then(() => answer));
+      return { ...outcome, labMs };
     });
     // Asked after 30 s of silence, given up 15 s later; a watch that ended is asked for once more, and nobody answers the dial either.
     expect(labMs).toBeLessThan(120_000);

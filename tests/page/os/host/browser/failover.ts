@@ -97,7 +97,7 @@ export async function failOver(tab: LabPage, way: Way): Promise<Failover> {
         for (let tried = 0; ; tried++) {
           const { exitCode } = await lab.run(`${line}${sinceMs}-${tried}`, { session });
           if (exitCode === 0) return lab.time.now - sinceMs;
-          if (lab.time.now - sinceMs > 60_000) return Infinity;
+          if (lab.time.now - sinceMs > 120_000) return Infinity;
         }
       },
       [kubectl(server), `failover-${at}`, struckMs] as const,

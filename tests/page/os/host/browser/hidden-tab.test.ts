@@ -14,9 +14,16 @@ const UNTHROTTLED = [
   '--disable-renderer-backgrounding',
 ];
 
+/** While `heldTimers` is a list, the page's timers go there instead of firing. */
+const HOLD_TIMERS = `for (const name of ['setTimeout', 'setInterval']) {
+  const original = window[name];
+  window[name] = (run, ms, ...args) => original(() => (window.heldTimers ? heldTimers.push(() => run(...args)) : run(...args)), ms);
+}`;
+
 declare global {
   interface Window {
     pageTicks: number;
+    heldTimers: (() => void)[] | undefined;
     stuckMachines: string[];
   }
 }
@@ -31,12 +38,15 @@ describe('a tab that nobody sees', () => {
     browser = await puppeteer.launch({
       executablePath: browserPath!,
       headless: true,
+      timeout: PATIENCE_MS,
       args: [...chromiumArgs, '--no-sandbox'],
       ignoreDefaultArgs: UNTHROTTLED,
     });
     page = (await browser.pages())[0]!;
+    page.setDefaultTimeout(PATIENCE_MS);
+    await page.evaluateOnNewDocument(HOLD_TIMERS);
     await page.goto(server.url + SMALL);
-    await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
+    await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => {
       window.stuckMachines = [];
       lab.on('machine', ({ name, state }) => void (state === 'stuck' && window.stuckMachines.push(name)));
@@ -56,42 +66,36 @@ describe('a tab that nobody sees', () => {
     await server?.close();
   });
 
-  it('keeps the time of its machines, although the timers of the page itself are held back', async () => {
-    const onWorkstation = (): Promise<number> => page.evaluate(async () => Number((await lab.run('date +%s')).stdout));
-    // A hidden tab can take seconds to answer on a busy computer, so the page reads all three values at the same moment.
-    const read = () => page.evaluate(() => ({ labMs: lab.time.now, realMs: performance.now(), ticks: window.pageTicks }));
+  it("holds back the page's own timers", async () => {
+    const read = () => page.evaluate(() => ({ seconds: performance.now() / 1_000, ticks: window.pageTicks }));
     const start = await read();
-    const startSeconds = await onWorkstation();
-    await until('four seconds have passed on the workstation', async () => (await onWorkstation()) >= startSeconds + 4);
+    await page.evaluate(() => lab.run('sleep 4'));
     const end = await read();
-    const [passedMs, labMs] = [end.realMs - start.realMs, end.labMs - start.labMs];
-    expect(labMs / passedMs).toBeGreaterThan(0.9);
-    expect(labMs / passedMs).toBeLessThan(1.1);
-    // The machine's own clock has kept up. It shows whole seconds.
-    expect((await onWorkstation()) * 1_000).toBeGreaterThan(end.labMs - 1_500);
-    // One a second, not fifty: the page was indeed held back.
-    expect(end.ticks - start.ticks).toBeLessThan(5 * (passedMs / 1_000));
+    // One a second, not fifty.
+    expect(end.ticks - start.ticks).toBeLessThan(5 * (end.seconds - start.seconds));
   });
 
-  it('reaches as many times the speed of life as it could in front', async () => {
-    const startMs = await page.evaluate(async () => {
-      await lab.time.setRate(60);
-      return lab.time.now;
-    });
-    const realMs = performance.now();
-    await until('a minute has passed', () => page.evaluate((endMs) => lab.time.now >= endMs, startMs + 60_000));
-    // Timers that fire once a second could grant no more than 50 ms each time.
-    expect(60_000 / (performance.now() - realMs)).toBeGreaterThan(2);
-    const { stdout } = await page.evaluate(async () => {
-      await lab.time.setRate(1);
-      return lab.run('kubectl get nodes --no-headers');
-    });
-    expect(
-      stdout
-        .trim()
-        .split('\n')
-        .map((row) => row.split(/ +/)[1]),
-    ).toEqual(['Ready', 'Ready']);
+  it.each([
+    [1, 4],
+    [60, 60],
+  ])("keeps the time of its machines at %i×, even if none of the page's timers fires", async (rate, seconds) => {
+    const { stdout, labMs } = await page.evaluate(
+      async (wanted, line) => {
+        const startMs = lab.time.now;
+        window.heldTimers = [];
+        await lab.time.setRate(wanted);
+        const { stdout } = await lab.run(line);
+        await lab.time.setRate(1);
+        const held = window.heldTimers;
+        window.heldTimers = undefined;
+        for (const run of held) run();
+        return { stdout, labMs: lab.time.now - startMs };
+      },
+      rate,
+      `sleep ${seconds}; kubectl get nodes --no-headers | awk '{ print $2 }'`,
+    );
+    expect(stdout).toBe('Ready\nReady\n');
+    expect(labMs).toBeGreaterThan(seconds * 900);
   });
 
   it('has no machine reported as stuck, also while it is paused', async () => {

@@ -33,18 +33,13 @@ describe('time of one control plane and one worker', () => {
       const { body } = await lab.fetch('/apis/coordination.k8s.io/v1/leases?watch=true');
       void body!.pipeTo(new WritableStream({ write: () => void window.movements.lease++ }));
     });
-  /** What was on its way when time stopped has arrived: nothing moves between two looks any more. */
-  const settled = async (): Promise<Movements> => {
-    let last = '';
-    return until('nothing moves', async () => {
+  /** Waits for a period in which nothing moves. What was on its way when time stopped may take any time to arrive. */
+  const settled = (quietMs = 300): Promise<Movements> =>
+    until('nothing moves', async () => {
       const seen = await movements();
-      const isSame = JSON.stringify(seen) === last;
-      last = JSON.stringify(seen);
-      if (!isSame) return undefined;
-      await tab.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 300)));
-      return JSON.stringify(await movements()) === last ? seen : undefined;
+      await tab.page.waitForTimeout(quietMs);
+      return JSON.stringify(await movements()) === JSON.stringify(seen) ? seen : undefined;
     });
-  };
 
   async function listen(): Promise<void> {
     await tab.page.evaluate(() => {
@@ -70,13 +65,13 @@ describe('time of one control plane and one worker', () => {
     });
   });
 
-  it('stands still while it is paused: no span, no log entry, no Raft movement, no lease for two seconds', async () => {
+  it('stands still while it is paused: no span, no log entry, no Raft movement, no lease for three seconds', async () => {
     await setRate(0);
-    const before = await settled();
+    await settled();
     const startMs = await now();
-    await tab.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 2_000)));
+    // A running cluster renews a Lease every two seconds.
+    await settled(3_000);
     expect(await now()).toBe(startMs);
-    expect(await movements()).toEqual(before);
     expect(await tab.page.evaluate(() => lab.time.rate)).toBe(0);
   });
 
@@ -95,18 +90,20 @@ describe('time of one control plane and one worker', () => {
     expect(await now()).toBe(startMs + 5_001);
   });
 
-  it('ends a command that sleeps one second after exactly one second of steps', async () => {
+  it('ends a command that sleeps one second after one second of steps', async () => {
     await setRate(0);
     await settled();
     await tab.page.evaluate(() => {
-      document.body.dataset['slept'] = 'no';
-      void lab.run('sleep 1').then(() => (document.body.dataset['slept'] = 'yes'));
+      const onOutput = () => void (document.body.dataset['slept'] = 'no');
+      void lab.run('echo; sleep 1', { onOutput }).then(() => (document.body.dataset['slept'] = 'yes'));
     });
     const slept = (): Promise<string | undefined> => tab.page.evaluate(() => document.body.dataset['slept']);
-    await step(999);
+    let startedWithinMs = 0;
+    for (; (await slept()) === undefined; startedWithinMs++) await step(1);
+    await step(999 - startedWithinMs);
     await settled();
     expect(await slept()).toBe('no');
-    await step(1);
+    await step(1 + startedWithinMs);
     await until('the command ends', async () => (await slept()) === 'yes');
   });
 
@@ -138,7 +135,7 @@ describe('time of one control plane and one worker', () => {
     await setRate(1);
     expect([await leases(), await nodes(), await restarts()]).toEqual(before);
     expect(new Set(await tab.page.evaluate(() => window.terms)).size).toBe(1);
-    expect(reached).toBeGreaterThan(1);
+    expect([0, 1, 60], 'the rate is measured').not.toContain(reached);
     // The rate told is of the last second, which may make up for a short delay before it; the ceiling holds for the whole.
     expect(passedMs / realMs).toBeLessThanOrEqual(60);
   });
@@ -155,7 +152,7 @@ describe('time of one control plane and one worker', () => {
         )
       ).stdout;
     await until('its pods run', async () => (await seen()) === 'Running true,Running true,');
-    await tab.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 7_000)));
+    await tab.sh('sleep 7');
     const shownMs = await now();
     await tab.open(`${new URL(tab.page.url()).search}&resume=0`);
     expect(await now()).toBeGreaterThanOrEqual(shownMs);

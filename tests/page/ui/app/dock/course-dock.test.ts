@@ -24,7 +24,6 @@ const HOST = `<button>Run</button>
   var call = (method, params) =>
     hello.promise.then(() => new Promise((resolve) => frames[0].postMessage({ tabernetes: 1, id: answers.push(resolve) - 1, method, params })));
 </script>`;
-const PATIENT = { timeout: 30_000 };
 const OK = { exitCode: 0 };
 
 let site: CourseSite;
@@ -34,9 +33,9 @@ const call = (method: string, ...params: unknown[]) => page.evaluate(`call(...${
 const run = (...commands: string[]) => call('terminal.run', commands);
 const read = (path: string) => call('files.readText', path);
 const click = (name: string, role: 'button' | 'tab' | 'menuitem' = 'button') => frame().getByRole(role, { name, exact: true }).click();
-const shows = (text: string) => expect.poll(() => frame().locator('.xterm-rows:visible').innerText(), PATIENT).toContain(text);
-const hasFocus = (tag: string) => expect.poll(() => page.evaluate(() => document.activeElement?.localName), PATIENT).toBe(tag);
-const hasHeight = (px: number) => expect.poll(() => frame().evaluate(() => innerHeight), PATIENT).toBe(px);
+const shows = (text: string) => expect.poll(() => frame().locator('.xterm-rows:visible').innerText()).toContain(text);
+const hasFocus = (tag: string) => expect.poll(() => page.evaluate(() => document.activeElement?.localName)).toBe(tag);
+const hasHeight = (px: number) => expect.poll(() => frame().evaluate(() => innerHeight)).toBe(px);
 
 beforeAll(async () => {
   site = await openCourseSite();
@@ -115,7 +114,7 @@ test('a course page runs its blocks in one shell, through logins, editors, a new
     await call('files.open', 'a.yaml', { text: 'a: 1\n' });
     expect(await read('day/a.yaml')).toBe('ba: 1\n');
     await click('Use the page’s version');
-    await expect.poll(() => read('day/a.yaml'), PATIENT).toBe('a: 1\n');
+    await expect.poll(() => read('day/a.yaml')).toBe('a: 1\n');
     await call('files.write', 'other/b.yaml', 'b: 1\r\n');
     await call('files.open', 'b.yaml', { text: 'b: 1' });
     expect(await read('day/b.yaml')).toBe('b: 1');

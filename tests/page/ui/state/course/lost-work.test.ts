@@ -201,7 +201,7 @@ test('in an exam, commands, vim and drafts stay with their tasks', async () => {
 
   await button('End exam…').click();
   await button('End and grade').click();
-  await part('[data-score]').waitFor({ timeout: 90_000 });
+  await part('[data-score]').waitFor();
   await button('Files').click();
   expect([await restore('b.txt'), await restore('v.txt')]).toEqual(['second', 'in vim']);
 });

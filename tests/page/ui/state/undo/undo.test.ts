@@ -17,15 +17,13 @@ import { openLab, type LabPage } from '../../../lab-page.ts';
 import { openTab } from '../../../dock.ts';
 import { step, STORY } from '../../../story.ts';
 
-const WAIT_MS = 40_000;
-
 describe('undo', () => {
   let tab: LabPage;
   const bar = () => tab.page.getByRole('region', { name: 'Time', exact: true });
   const button = (name: string, within = bar()) => within.getByRole('button', { name, exact: true });
   const history = () => tab.page.getByRole('dialog', { name: 'History' });
   const terminal = (at = 0) => tab.page.locator('.xterm:visible').nth(at);
-  const textOf = (part: Locator) => expect.poll(async () => (await part.innerText()).replace(/\s+/g, ' ').trim(), { timeout: WAIT_MS });
+  const textOf = (part: Locator) => expect.poll(async () => (await part.innerText()).replace(/\s+/g, ' ').trim());
   const status = () => textOf(tab.page.locator('header .status'));
   const rows = (at = 0) => textOf(terminal(at).locator('.xterm-rows'));
   const namespaces = () => tab.sh('kubectl get ns -o name');
@@ -51,7 +49,6 @@ describe('undo', () => {
 
   beforeAll(async () => {
     tab = await openLab(`?controlPlanes=3&workers=1&kubernetesVersion=${CURRENT}`, { viewport: { width: 1280, height: 900 } });
-    tab.page.setDefaultTimeout(WAIT_MS);
     await tab.ready();
     await tab.sh('kubectl create ns shop && kubectl -n shop create cm stock');
   });
@@ -166,7 +163,7 @@ describe('undo', () => {
       await type('yq -n .a=1 > kept; reboot', /will reboot now!.*closed by remote host.*workstation:\S*\$$/);
       await type(`${up}; ssh worker-1 cat kept`, /a: 1 \S+\$$/);
       await type('ssh worker-1 poweroff', /minikube node start worker-1.*\$$/);
-      await expect.poll(async () => (await tab.machine('worker-1')).power, { timeout: WAIT_MS }).toBe('off');
+      await expect.poll(async () => (await tab.machine('worker-1')).power).toBe('off');
       await press('Undo', 'Undone: ssh worker-1 poweroff');
       await type('ssh worker-1 man yq | grep -c ^NAME', / 1 \S+\$$/);
     });

@@ -67,7 +67,7 @@ async function helmInDock(): Promise<void> {
   await page.unrouteAll();
   await turnPage();
   await expect
-    .poll(() => dock.locator(`${NOTICE} li`).allInnerTexts(), { timeout: 30_000 })
+    .poll(() => dock.locator(`${NOTICE} li`).allInnerTexts())
     .toEqual(['helm create shop', HELM, 'kubectl get pods'].map((line) => `Didn’t run:\n${line}\nPaste`));
   await dock
     .locator(NOTICE)

@@ -1,6 +1,6 @@
 /** Jobs and CronJobs as a cluster runs them: who is counted, which indexes are tried again, what ends a Job early, which runs may overlap. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type ApiObject, type Student } from '../../../student.ts';
+import { resumedCluster, type ApiObject, type Student } from '../../../student.ts';
 import { apply, conditionOf, podsOf, template } from '../../../workload.ts';
 
 const sh = (line: string): object => ({ image: 'busybox', command: ['sh', '-c', line] });
@@ -51,7 +51,7 @@ describe('jobs', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('jobs', { controlPlanes: 1, workers: 2 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('take back a pod that lost its owner, let one go whose labels changed, and take their pods along', async () => {
     await apply(student, job('adopts', 'sleep 3600', { parallelism: 2, completions: 2 }));

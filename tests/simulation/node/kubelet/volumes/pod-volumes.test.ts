@@ -1,7 +1,7 @@
 /** What containers find in their volumes: content, modes and owners of ConfigMaps, Secrets, the downward API, projections and emptyDirs. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToEnd, type OneShot, type Outcome } from '../one-shot-pods.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 
 const MOUNT = { name: 'v', mountPath: '/v' };
 const items = [{ key: 'data-1', path: 'path/to/data' }];
@@ -210,7 +210,7 @@ describe('a container finds in its volume what its pod says', () => {
   beforeAll(async () => {
     student = await resumedCluster('pod volumes', { controlPlanes: 1, workers: 1 });
     outcomes = await runToEnd(student, SHOTS, OBJECTS);
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each(SHOTS.map(({ name, prints }) => [name, prints!] as const))('%s', (name, prints) => {
     const { log } = outcomes.get(name)!;

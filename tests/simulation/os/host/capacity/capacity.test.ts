@@ -1,6 +1,6 @@
 /** A node that is short of CPU or memory, as a user's tools show it. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 
 let student: Student;
 const sh = (line: string): Promise<string> => student.sh(line);
@@ -18,7 +18,7 @@ const throttledPeriods = async (): Promise<number> =>
 
 beforeAll(async () => {
   student = await resumedCluster('capacity', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 it('shares its CPUs by requests and limits, also after a resize and a restore', async () => {

@@ -6,12 +6,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { workstationPrograms } from '../../../../../src/cluster/shells/workstation-shell.ts';
 import { openTypist } from '../../../../terminal/typist.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../student.ts';
+import { bootedCluster, type Student } from '../../../student.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await bootedCluster('man', { controlPlanes: 1, workers: 0 });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 test.each(['', 'ssh control-plane'])('every program, builtin and subcommand has a page: %s man', async (prefix) => {

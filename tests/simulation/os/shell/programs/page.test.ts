@@ -3,7 +3,7 @@
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { pageRequests, TerminalSession } from '#lab';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 
 let student: Student;
 let terminal: TerminalSession;
@@ -40,7 +40,7 @@ async function openTerminal(options: { onRequest?: typeof onRequest }): Promise<
 
 beforeAll(async () => {
   student = await resumedCluster('edit', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+});
 beforeEach(() => {
   requests = [];
   terminal?.close();

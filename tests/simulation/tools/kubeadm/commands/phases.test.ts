@@ -2,7 +2,7 @@
 // @covers src/tools/kubeadm/join/kubelet-start.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { voterNames } from '../../../control-plane/etcd/members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../../student.ts';
+import { bootedCluster, hereDocument, type Student } from '../../../student.ts';
 import { step } from '../../../step.ts';
 
 const THIRD = 'control-plane-3';
@@ -21,7 +21,7 @@ describe('kubeadm, phase by phase', () => {
   beforeAll(async () => {
     student = await bootedCluster('kubeadm phases', { topology: 'stacked', controlPlanes: 3, workers: 1 });
     discovery = (await on('control-plane-1', 'kubeadm token create --print-join-command')).trim().replace('kubeadm join ', '');
-  }, BOOT_LIMIT_MS);
+  });
 
   it('keeps the other taints of a node that it marks as a control plane node', async () => {
     await student.sh(`kubectl taint node ${THIRD} mine:PreferNoSchedule`);

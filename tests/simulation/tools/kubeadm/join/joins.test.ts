@@ -4,7 +4,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, everyApiServerReady, isReadyAt, pidsOf, processesOf } from '../../../control-plane.ts';
 import { etcdctlOn, memberOf, membersAt, voterNames } from '../../../control-plane/etcd/members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Student, siteDeployment } from '../../../student.ts';
+import { bootedCluster, hereDocument, isRunningAndReady, type Student, siteDeployment } from '../../../student.ts';
 import { step } from '../../../step.ts';
 
 /** Lab time within which a machine has joined. */
@@ -31,7 +31,7 @@ describe('a stacked cluster that grows from two control plane nodes to three and
 
   beforeAll(async () => {
     student = await bootedCluster('grows', { controlPlanes: 2, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('keeps working throughout', async () => {
     await step('takes in a third, whose etcd member is a learner first and then has a vote', async () => {
@@ -116,7 +116,7 @@ describe('a stacked cluster of three that loses a machine for good', () => {
 
   beforeAll(async () => {
     student = await bootedCluster('replaces', { controlPlanes: 3, workers: 2 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('replaces its members', async () => {
     await step('keeps the Node and the member of a control plane that was taken away until somebody removes them', async () => {
@@ -224,7 +224,7 @@ describe('workers and hosts of etcd alone', () => {
 
   beforeAll(async () => {
     student = await bootedCluster('external grows', { topology: 'external', controlPlanes: 1, etcdMembers: 2, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('takes in a third etcd host, which is no node and has a vote when it is there', async () => {
     const seen = watchRoles(student, 'etcd-3');

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { randomFrom } from '../../../../../src/lessons/engine/exam/draw.ts';
 import { isSampled } from '../../../../sample.ts';
-import { BOOT_LIMIT_MS, resumedCluster } from '../../../student.ts';
+import { resumedCluster } from '../../../student.ts';
 import { IMAGES_OF_1_34, IMAGES_OF_1_35, install, newest, on, SYSTEM_IMAGES, UPGRADE_LIMIT_MS, upgradeNode } from './upgrade-steps.ts';
 
 const NODES = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
@@ -13,7 +13,7 @@ const MINORS = isSampled ? (['1.34'] as const) : (['1.34', '1.35'] as const);
 const WRITER =
   'n=0; until test -e stop; do n=$((n+1)); kubectl create configmap w$n --request-timeout=3s -o name 2>/dev/null; sleep 1; done';
 
-test(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed ${seed}`, { timeout: 3 * BOOT_LIMIT_MS }, async () => {
+test(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed ${seed}`, async () => {
   const student = await resumedCluster(`upgrade ${seed}`, { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const { lab, sh, settle, simulation } = student;
   const random = randomFrom(seed);
@@ -50,7 +50,7 @@ test(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed ${seed}`, { tim
   lab.close();
 });
 
-test("kubeadm doesn't restart an etcd member while another is down", { timeout: BOOT_LIMIT_MS }, async () => {
+test("kubeadm doesn't restart an etcd member while another is down", async () => {
   const student = await resumedCluster('upgrade without a member', { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const first = (line: string): Promise<string> => student.sh(on(NODES[0]!, line), UPGRADE_LIMIT_MS);
   await student.powerOff(NODES[2]!);

@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { labFile } from '#lab/file';
 import { oldClusterValues } from '../../../../fixtures/old-data/index.ts';
 import { openLater } from '../../../open-later.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 import {
   changeRepository,
   IMAGES_OF_1_35,
@@ -40,7 +40,7 @@ describe('the cluster that d8f9c53a stored', () => {
     student = await resumedCluster('upgrade', { kubernetesVersion: undefined, controlPlanes: 1, workers: 1 });
     await openLater(student, await labFile.write(oldClusterValues()), 0);
     before = { data: await sh(DATA), objects: await sh(OBJECTS) };
-  }, BOOT_LIMIT_MS);
+  });
 
   it('goes from 1.33 to 1.35', async () => {
     await step('opens as 1.33', async () => {

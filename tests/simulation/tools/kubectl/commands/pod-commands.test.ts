@@ -2,7 +2,7 @@
 // @covers src/kubernetes/api/core/pod-resize.ts
 // @covers src/tools/kubectl/commands/debug/index.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject, type Student } from '../../../student.ts';
+import { resumedCluster, hereDocument, type ApiObject, type Student } from '../../../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -19,7 +19,7 @@ describe('at the workstation', () => {
     await student.sh(
       'kubectl run nginx --image=nginx && kubectl run redis --image=redis && kubectl wait --for=condition=Ready pod/nginx pod/redis',
     );
-  }, BOOT_LIMIT_MS);
+  });
 
   it('a forwarded port carries a page, and the bytes of another protocol', async () => {
     await student.sh('kubectl port-forward pod/nginx 8080:80 > forwarded & kubectl port-forward pod/redis 6379 > /dev/null & sleep 1');

@@ -1,17 +1,17 @@
 /** Filter rules, addresses and routes on the nodes of a running cluster. */
 // @covers src/os/host/network/network-stack/saved-network.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 import { undoAfterTest } from '../../../undo.ts';
 
-describe("a node's network", { timeout: BOOT_LIMIT_MS }, () => {
+describe("a node's network", () => {
   let student: Student;
   const onNode = (line: string): Promise<string> => student.sh(`ssh control-plane-2 '${line}'`);
   const answers = async (url: string): Promise<boolean> => (await onNode(`curl -fsk -m 2 -o /dev/null ${url}; echo $?`)) === '0\n';
 
   beforeAll(async () => {
     student = await resumedCluster('firewall', { controlPlanes: 3, workers: 0 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it('partitions only etcd when port 2380 is blocked, until the rules are deleted', async () => {
     const rules = (verb: string): Promise<string> =>

@@ -3,13 +3,13 @@
 // @covers src/cluster/shells
 // @covers src/os/shell/programs/system/dpkg.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../student.ts';
+import { bootedCluster, type Student } from '../../../student.ts';
 import { step } from '../../../step.ts';
 
 let student: Student;
 beforeAll(async () => {
   student = await bootedCluster('programs', { controlPlanes: 0, workers: 0, hosts: ['a', 'b'] });
-}, BOOT_LIMIT_MS);
+});
 afterAll(() => student.lab.close());
 
 const on = (machine: string, script: string): Promise<string> =>

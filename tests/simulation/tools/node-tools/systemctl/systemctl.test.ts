@@ -3,7 +3,7 @@
 // @covers src/tools/node-tools/systemctl/options.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 import { undoAfterTest } from '../../../undo.ts';
 
 const STATE = 'systemctl show kubelet -p MainPID -p ActiveState; systemctl is-enabled kubelet';
@@ -15,7 +15,7 @@ describe('systemctl', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('systemctl', { controlPlanes: 1, workers: 1 });
-  }, BOOT_LIMIT_MS);
+  });
 
   it.each([
     ['systemctl stop kubelet --bogus', "systemctl: unrecognized option '--bogus'"],

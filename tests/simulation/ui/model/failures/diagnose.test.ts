@@ -7,7 +7,7 @@ import { diagnoseSubject } from '../../../../../src/ui/model/failures/diagnose.t
 import { KIND_PATHS, type Facts } from '../../../../../src/ui/model/failures/diagnosis.ts';
 import type { EventObject, PodObject } from '../../../../../src/ui/model/objects.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../../student.ts';
+import { resumedCluster, hereDocument, type Student } from '../../../student.ts';
 import { undoAfterTest } from '../../../undo.ts';
 
 describe('“Why?”', () => {
@@ -56,7 +56,7 @@ describe('“Why?”', () => {
     await advance(10_000);
     await apply(FAILURES);
     await advance(70_000);
-  }, BOOT_LIMIT_MS);
+  });
   beforeEach(() => advance(0));
   afterAll(() => student?.lab.close());
 

@@ -10,7 +10,7 @@ import { storyOf } from '../../../../../src/ui/model/trace/beats/story.ts';
 import type { Span } from '../../../../../src/ui/model/trace/followed-request.ts';
 import { commandsIn } from '../../../../../src/ui/model/trace/hops.ts';
 import { isBackground, isChangingCommand } from '../../../../../src/ui/model/trace/span-fields.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { resumedCluster, type Student } from '../../../student.ts';
 
 let student: Student;
 const spans: Span[] = [];
@@ -46,7 +46,7 @@ async function tell(line: string, expected: string, waitMs = 500): Promise<{ roo
 }
 
 describe('with one control plane node', () => {
-  beforeAll(() => open('beats', 1, 2), BOOT_LIMIT_MS);
+  beforeAll(() => open('beats', 1, 2));
 
   it("follows a Deployment's life, and gives each command only its own effects", async () => {
     const created = await tell('kubectl create deployment web --image=nginx:1.27', NEW_POD, 6_000);
@@ -266,7 +266,7 @@ describe('with one control plane node', () => {
 });
 
 describe('with three control plane nodes', () => {
-  beforeAll(() => open('recordings', 3, 1), BOOT_LIMIT_MS);
+  beforeAll(() => open('recordings', 3, 1));
 
   it('names the active controllers, and stops at a lost quorum and at an unreachable API server', async () => {
     const machines = await student.settle(student.lab.machines.list());

@@ -49,7 +49,7 @@ test('it shows broken links and drafts, and suggests a reset when the cluster ch
   const before = await request('/a.html');
   expect(before).toMatch(/publish this page \(draft\).*a\.md:4: broken link/);
   writeFiles(folder, { 'course.yaml': 'cluster: { addons: [ingress] }' });
-  await expect.poll(() => printed.at(-1), { timeout: 20_000 }).toContain('Reset cluster');
+  await expect.poll(() => printed.at(-1)).toContain('Reset cluster');
   expect(await request('/a.html')).not.toContain(/data-cluster="\w+"/.exec(before)![0]);
 });
 
@@ -59,7 +59,7 @@ test('it follows atomic saves and new folders, and recovers from a mistake', asy
     const before = await request('/_lab/version');
     writeFiles(folder, { [`${path}.tmp`]: content });
     renameSync(join(folder, `${path}.tmp`), join(folder, path));
-    await expect.poll(() => request('/_lab/version'), { timeout: 20_000 }).not.toBe(before);
+    await expect.poll(() => request('/_lab/version')).not.toBe(before);
   }
   await save('a.md', 'two');
   await save('new/l.md', LESSON);

@@ -157,10 +157,6 @@ async function interleave(seed: number) {
   settle();
 }
 
-test(
-  'two tabs, resets, imports and reloads agree with the model for 200 seeds, and the tabs stop writing',
-  { timeout: 60_000 },
-  async () => {
-    for (let seed = 0; seed < 200; seed++) await interleave(seed);
-  },
-);
+test('two tabs, resets, imports and reloads agree with the model for 200 seeds, and the tabs stop writing', async () => {
+  for (let seed = 0; seed < 200; seed++) await interleave(seed);
+});

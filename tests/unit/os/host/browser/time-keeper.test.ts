@@ -39,3 +39,23 @@ it.each([
   expect(keeper.status().labMs).toBeCloseTo(labMs, -1);
   keeper.close();
 });
+
+it.each([
+  ['reaches its rate if the machine keeps up', 0, 10],
+  ['waits for a slow machine', 25, 2],
+])('granted time %s, and reports the true rate', (_title, answersAfterMs, trueRate) => {
+  const keeper = createTimeKeeper();
+  const port = {
+    postMessage({ round = 0 }) {
+      const data = { kind: 'idle', round, sent: 0, received: 0, nextAtMs: 0 };
+      setTimeout(() => port.onmessage!({ data } as MessageEvent), answersAfterMs);
+    },
+    close() {},
+  } as unknown as MessagePort;
+  keeper.setRate(10);
+  keeper.attach('machine', port);
+  vi.advanceTimersByTime(3_000);
+  expect(keeper.status().labMs / 3_000).toBeCloseTo(trueRate, 1);
+  expect(keeper.status().trueRate).toBeCloseTo(trueRate, 0);
+  keeper.close();
+});

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createWorkbench, openPrompt } from '../workbench.ts';
 
-it.each([`awk 'BEGIN {while (1) system("echo")}'`, 'xargs -n1'])('lets time pass in %s', { timeout: 30_000 }, async (command) => {
+it.each([`awk 'BEGIN {while (1) system("echo")}'`, 'xargs -n1'])('lets time pass in %s', async (command) => {
   const { stdout } = await (await createWorkbench()).run(`yes | timeout 0.01 ${command} | wc -l`);
   expect(Number(stdout)).toBeGreaterThan(0);
   expect(Number(stdout)).toBeLessThan(3_000);

@@ -21,7 +21,7 @@ describe('builtins', () => {
         .map((letter) => `${name} -${letter}`);
     });
     expect(unused).toEqual([]);
-  }, 30_000);
+  });
 
   it('accept no option that they leave undeclared', async () => {
     const bench = await createWorkbench();
@@ -37,7 +37,7 @@ describe('builtins', () => {
       undeclared.push((await bench.run(`f() { for o in ${others.join(' ')}; do ${probe}; done; }; f`)).stdout);
     }
     expect(undeclared.join('')).toBe('');
-  }, 30_000);
+  });
 
   it.each([
     ['dash', 'for i in 1 2; do echo a | { read -t 5 v; echo $v; }; done', 'a\na\n'],

@@ -41,7 +41,7 @@ describe('a template', () => {
   });
 });
 
-describe('a runaway template', { timeout: 60_000 }, () => {
+describe('a runaway template', () => {
   it.each([
     ['{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', /^.{0,200}nested reference name: a: unable to execute template$/],
     ['{{ $t := "{{ tpl .t . }}" }}{{ tpl $t (dict "t" $t) }}', /^.{0,200}nested reference name: gotpl/],
@@ -91,7 +91,7 @@ describe('lookup', () => {
   });
 });
 
-describe('secrets', { timeout: 60_000 }, () => {
+describe('secrets', () => {
   it('are different for each call, and come from the process', async () => {
     const template = '{{ randAlphaNum 20 }} {{ randAlphaNum 20 }} {{ uuidv4 }}';
     const text = await renderText(template);

@@ -44,7 +44,7 @@ beforeAll(async () => {
       };
     },
   };
-}, 30_000);
+});
 
 describe('openssl', () => {
   // An authority, and a request and a certificate from a configuration file. No test changes these files.
@@ -57,7 +57,7 @@ describe('openssl', () => {
     await site.run('genrsa -out /web.key 1024');
     await site.run('req -new -key /web.key -config /csr.conf -out /web.csr');
     await site.run('x509 -req -in /web.csr -CA /ca.crt -CAkey /ca.key -out /web.crt -extensions v3 -extfile /csr.conf');
-  }, 30_000);
+  });
 
   it('hashes passwords as OpenSSL 3.0 does', async () => {
     expect((await site.run('passwd -apr1 -salt abc -stdin', 'a\n')).stdout).toBe('$apr1$abc$RUt4qVhwNewYFWnPyK2Vf/\n');

@@ -66,7 +66,7 @@ describe('the command tracker', () => {
   test("doesn't take vim's prompt after a shell command for a login", async () => {
     const type = await openShell(true);
     await type('vi\r');
-    await expect.poll(() => type(''), { timeout: 20_000 }).toContain('?1049h');
+    await expect.poll(() => type('')).toContain('?1049h');
     expect(await type(':!true\r')).toContain('Press ENTER');
     expect(tracker.status).toBe('running');
   });

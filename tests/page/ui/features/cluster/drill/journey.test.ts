@@ -43,4 +43,4 @@ test('shows the first row, cancels, plays the trial on a copy, and leaves the cl
   await click('Cancel');
   expect(await page.getByText('has changed since').count()).toBe(0);
   expect(tab.errors).toEqual([]);
-}, 400_000);
+});

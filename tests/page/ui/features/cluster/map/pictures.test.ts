@@ -75,7 +75,7 @@ test('a picture stands in for the prepared cluster, the stored one and a lessonâ
     await tab.page.evaluate(() => lab.files.write('note', 'saved'));
     const saved = await storedValues(tab.page, 'attempts', 'head/');
     await tab.page.locator('.shell:visible .xterm-helper-textarea').pressSequentially('cd /tmp\n');
-    await expect.poll(() => storedValues(tab.page, 'attempts', 'head/'), { timeout: 20_000 }).not.toEqual(saved);
+    await expect.poll(() => storedValues(tab.page, 'attempts', 'head/')).not.toEqual(saved);
     await tab.reload();
     await expectPictureWith('tried');
     expect(await storedPicture()).toContain('"mine"');

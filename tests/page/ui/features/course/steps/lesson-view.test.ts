@@ -107,7 +107,7 @@ describe('the lesson view', () => {
       await run(0).click();
       await waits('busy').waitFor();
       await open.sh('touch /tmp/go');
-      await waits('typed').getByRole('button').click({ timeout: 15_000 });
+      await waits('typed').getByRole('button').click();
       await textOf(part('[data-mark-announcement]')).toContain('ahead in /tmp');
     });
 

@@ -66,8 +66,8 @@ const click = (name: string) => root.getByRole('button', { name, exact: true }).
 const run = (line: string) => root.evaluate((text) => lab.run(text).then(({ stdout, stderr }) => stdout + stderr), line);
 /** Spaces are ignored, because a row can wrap at one. */
 const screen = async () => (await root.locator('.xterm-rows:visible').textContent())!.replace(/\s/g, '');
-const shows = (text: string) => expect.poll(screen, { timeout: 30_000 }).toContain(text.replace(/\s/g, ''));
-const untilPrompt = () => expect.poll(screen, { timeout: 30_000 }).toMatch(/\$$/);
+const shows = (text: string) => expect.poll(screen).toContain(text.replace(/\s/g, ''));
+const untilPrompt = () => expect.poll(screen).toMatch(/\$$/);
 
 /** Runs a step that sees only its own requests. */
 function recordedStep(name: string, body: () => Promise<void>): Promise<void> {
@@ -114,7 +114,6 @@ beforeAll(async () => {
     prefetchesCode: false,
     args: [rules, '--no-proxy-server', '--ignore-certificate-errors'],
   }));
-  context.setDefaultTimeout(30_000);
   // A computer that has only a loopback interface counts as offline.
   await context.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: true, configurable: true }));
   await context.addCookies([{ name: 'login', value: 'secret', url: RAW, sameSite: 'None', secure: true }]);

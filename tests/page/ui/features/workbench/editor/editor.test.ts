@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { seriousViolations } from '../../../../axe.ts';
 import { createProfile, SKIP_PREFETCH, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
-import { firefoxPath, launchFirefox } from '../../../../firefox.ts';
+import { firefoxPath, launchFirefox, newTab } from '../../../../firefox.ts';
 import { PATIENCE_MS, SMALL, until } from '../../../../lab-page.ts';
 import { refuseOfflineCopy, serveLab } from '../../../../serve.ts';
 import { ENTER, launchWebKit, webKitPaths } from '../../../../webkit.ts';
@@ -150,7 +150,7 @@ describe('the editor in Chromium', () => {
 test.skipIf(!firefoxPath)('the editor in Firefox suggests a field, announces an error, and creates the fixed object', async () => {
   const browser = await launchFirefox();
   onTestFinished(() => browser.close(), PATIENCE_MS);
-  const page = await browser.newPage();
+  const page = await newTab(browser);
   await page.setViewport({ width: 1280, height: 720 });
   await page.evaluateOnNewDocument(SKIP_PREFETCH);
   await page.goto(server.url + START);

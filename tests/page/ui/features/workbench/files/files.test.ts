@@ -41,7 +41,6 @@ beforeAll(async () => {
   writeFileSync(join(device, 'course/notes.txt'), UTF16);
   it = await openLab();
   await it.ready();
-  it.page.setDefaultTimeout(30_000);
 });
 afterAll(async () => {
   await it.close();

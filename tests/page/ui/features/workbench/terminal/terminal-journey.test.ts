@@ -4,7 +4,7 @@ import puppeteer, { type Browser, type KeyInput, type Page } from 'puppeteer-cor
 import { expect, onTestFinished, test } from 'vitest';
 import { chromiumArgs } from '../../../../../../scripts/chromium.mjs';
 import { browserPath, ENGINE_ARGS, lightPath, SKIP_PREFETCH } from '../../../../chromium.ts';
-import { firefoxPath, launchFirefox } from '../../../../firefox.ts';
+import { firefoxPath, launchFirefox, newTab } from '../../../../firefox.ts';
 import { PATIENCE_MS, SMALL } from '../../../../lab-page.ts';
 import { refuseOfflineCopy, serveLab } from '../../../../serve.ts';
 
@@ -45,7 +45,7 @@ async function copyAndOpen(browser: Browser): Promise<Page> {
   onTestFinished(() => browser.close());
   const server = await serveLab(undefined, undefined, refuseOfflineCopy);
   onTestFinished(() => server.close());
-  const page = await browser.newPage();
+  const page = await newTab(browser);
   await page.setViewport({ width: 1280, height: 720 });
   await page.setContent(`<textarea>${DEPLOYMENT}</textarea>`);
   await page.click('textarea');
@@ -66,7 +66,7 @@ test.for([
   const page = await copyAndOpen(await launch());
   const text = () =>
     page.$$eval('.xterm-rows > div', (rows) => rows.map((row) => row.textContent.replace(/\s/g, ' ').trimEnd()).join('\n'));
-  const shows = (wanted: RegExp | string) => expect.poll(async () => (await text()).trimEnd(), { timeout: 45_000 }).toMatch(wanted);
+  const shows = (wanted: RegExp | string) => expect.poll(async () => (await text()).trimEnd()).toMatch(wanted);
   const type = (keys: string, wanted: RegExp | string) => page.keyboard.type(keys).then(() => shows(wanted));
   const screenshot = (step: string) => page.screenshot({ path: `${SCREENSHOTS}/${name}-${step}.png` });
   mkdirSync(SCREENSHOTS, { recursive: true });

@@ -4,11 +4,9 @@ import { openTab, terminalMenu } from '../../../../dock.ts';
 import { openLab, TINY, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
-const WAIT = { timeout: 30_000 };
-
 let open: LabPage;
 const rows = () => open.page.locator('.xterm-rows:visible > div').allTextContents();
-const screen = () => expect.poll(async () => (await rows()).join(' ').replace(/\s+/g, ' ').trim(), WAIT);
+const screen = () => expect.poll(async () => (await rows()).join(' ').replace(/\s+/g, ' ').trim());
 const button = (name: string) => open.page.getByRole('button', { name, exact: true });
 
 /** Keys work during the boot, but machines only save their memory after it. A write then returns once the whole workstation has been saved. */
@@ -41,7 +39,7 @@ afterAll(() => open?.close());
 test('early keys reach a shell, and its tabs survive a reload and a change of page', STORY, async () => {
   await step('shows early keys, which reach the shell in order and count as typed', async () => {
     await typeEarly(TINY, 'A=early\ncurl https://raw.githubusercontent.com/a/b/main/c\n', /^A=early curl \S+$/);
-    await open.page.getByText('Download this file from GitHub?').waitFor(WAIT);
+    await open.page.getByText('Download this file from GitHub?').waitFor();
     await open.page.keyboard.press('Escape');
     await screen().toMatch(/\$$/);
     await type('clear; echo $A\n', /^early \S+$/);

@@ -3,8 +3,6 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { asksBeforeClosing, openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { terminalMenu } from '../../../../dock.ts';
 
-const WAIT = { timeout: 15_000 };
-
 /** The contrast ratio of two `rgb()` colors, as WCAG defines it. */
 function contrastOf(colors: readonly string[]): number {
   const linear = (value: number): number => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4);
@@ -21,10 +19,10 @@ describe('the terminal', () => {
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
   const rows = async () => (await part('.xterm-rows > div').allTextContents()).map((row) => row.replaceAll('\u00a0', ' ').trimEnd());
-  const screen = () => expect.poll(async () => (await rows()).join('\n').trimEnd(), WAIT);
+  const screen = () => expect.poll(async () => (await rows()).join('\n').trimEnd());
   const prompt = () => screen().toMatch(/@\S+[$#]$/);
-  const file = (name: string) => expect.poll(async () => (await open.run(`cat ${name}`)).stdout, WAIT);
-  const asks = () => expect.poll(() => asksBeforeClosing(open.page), WAIT);
+  const file = (name: string) => expect.poll(async () => (await open.run(`cat ${name}`)).stdout);
+  const asks = () => expect.poll(() => asksBeforeClosing(open.page));
   const type = (keys: string) => open.page.keyboard.type(keys);
   const press = (key: string) => open.page.keyboard.press(key);
 
@@ -35,7 +33,6 @@ describe('the terminal', () => {
 
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: { width: 1280, height: 720 } });
-    open.page.setDefaultTimeout(WAIT.timeout);
     await open.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await open.ready();
   });
@@ -71,7 +68,7 @@ describe('the terminal', () => {
     await type(`printf 'a> b'\n`);
     await screen().toMatch(/\na> bstudent\S+$/);
     await type('touch named\n');
-    await expect.poll(() => button('Undo').getAttribute('title'), WAIT).toContain('touch named');
+    await expect.poll(() => button('Undo').getAttribute('title')).toContain('touch named');
     await button('Undo').click();
     await screen().toContain('\nUndone: touch named\n');
     await prompt();
@@ -85,7 +82,7 @@ describe('the terminal', () => {
 
   test('keeps what is typed during an Undo', async () => {
     await type('touch undone\n');
-    await expect.poll(() => button('Undo').getAttribute('title'), WAIT).toContain('touch undone');
+    await expect.poll(() => button('Undo').getAttribute('title')).toContain('touch undone');
     // A second click would take longer than the first part of the restore.
     await part('.xterm').evaluate((xterm) => addEventListener('click', () => xterm.querySelector('textarea')!.focus(), { once: true }));
     await button('Undo').click();
@@ -104,7 +101,7 @@ describe('the terminal', () => {
 
   test('leaves vim’s screen when Undo ends it', async () => {
     await type('touch before\n');
-    await expect.poll(() => button('Undo').getAttribute('title'), WAIT).toContain('touch before');
+    await expect.poll(() => button('Undo').getAttribute('title')).toContain('touch before');
     await vim('ended');
     await type('idraft');
     await asks().toBe(true);

@@ -43,7 +43,6 @@ beforeAll(async () => {
   writeFileSync(join(device, 'course/colors.yaml'), MANIFEST);
   it = await openLab();
   await it.ready();
-  it.page.setDefaultTimeout(30_000);
   // On a busy machine, a download can come too long after its key press, and the page then asks.
   it.page.on('dialog', (dialog) => void dialog.accept());
 });

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdLeader } from '../../../../../../src/ui/model/cluster-summary.ts';
 import { observeMap, type MapObserver } from './map-observer.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../../student.ts';
+import { bootedCluster, type Student } from '../../../../student.ts';
 import { step } from '../../../../step.ts';
 
 const MEMBERS = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
@@ -17,7 +17,7 @@ describe('the map of a cluster under faults', () => {
   beforeAll(async () => {
     student = await bootedCluster('map', { controlPlanes: 3, workers: 2 });
     map = await observeMap(student);
-  }, BOOT_LIMIT_MS);
+  });
 
   const steps: readonly [string, number, () => Promise<void>][] = [
     ['nothing befalls it', 2_000, () => Promise.resolve()],

@@ -10,7 +10,7 @@ import type { KernelRule } from '../../../../../../src/ui/features/cluster/scene
 import type { Span } from '../../../../../../src/ui/model/trace/followed-request.ts';
 import { followRequest } from '../../../../../../src/ui/model/trace/hops.ts';
 import { etcdctlOn, memberOf } from '../../../../control-plane/etcd/members.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../../student.ts';
+import { resumedCluster, type Student } from '../../../../student.ts';
 import { step } from '../../../../step.ts';
 import { undoAfterTest } from '../../../../undo.ts';
 
@@ -88,7 +88,7 @@ beforeAll(async () => {
     };
     if (packet.t === 'data' && MEMBERS.includes(from)) look(packet.message);
   });
-}, BOOT_LIMIT_MS);
+});
 
 describe('a recorded request', () => {
   it('follows a Deployment to its running pod', async () => {

@@ -9,7 +9,7 @@ import { nodeHeadline } from '../../../../../../src/ui/features/cluster/scenes/n
 import { nodePods } from '../../../../../../src/ui/features/cluster/scenes/node/node-pods.ts';
 import type { PodObject } from '../../../../../../src/ui/model/objects.ts';
 import { readNode } from '../../../../../../src/ui/features/cluster/scenes/node/node-reading.ts';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../../student.ts';
+import { resumedCluster, type Student } from '../../../../student.ts';
 import { undoAfterTest } from '../../../../undo.ts';
 import { step } from '../../../../step.ts';
 
@@ -50,7 +50,7 @@ describe('the Node scene', () => {
     await student.sh(`${SHOP}\nkubectl run sleeper --image=busybox -- sleep 9999`);
     await student.eventually('shop is crash-looping', 60_000, async () => (await student.sh('kubectl get pod shop')).includes('CrashLoop'));
     worker = (await student.read('/api/v1/namespaces/default/pods/shop'))!.spec.nodeName;
-  }, BOOT_LIMIT_MS);
+  });
 
   test("shows a pod's sandbox, containers, probes and volumes", async () => {
     await student.simulation.run(3_000);

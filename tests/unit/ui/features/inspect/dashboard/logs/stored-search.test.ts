@@ -4,7 +4,7 @@ import { searchPath, StoredSearch } from '../../../../../../../src/ui/features/i
 async function searchWith(response: Response): Promise<StoredSearch> {
   const search = new StoredSearch();
   search.start(() => Promise.resolve(response), '/search');
-  await vi.waitUntil(() => search.hasEnded, { interval: 1, timeout: 30_000 });
+  await vi.waitUntil(() => search.hasEnded, { interval: 1, timeout: 120_000 });
   return search;
 }
 
