@@ -30,7 +30,7 @@ test('a step fails with the first of its commands that fails', async () => {
 });
 
 test.skipIf(!hasProcesses)('a silent command is named, and stopped with the processes that it has started', async () => {
-  const step = stepOf(['-p', `child_process.spawn('sleep', ['600'], { detached: true, stdio: 'inherit' }).pid`]);
+  const step = stepOf(['-e', `console.log(child_process.spawn('sleep', ['600'], { detached: true, stdio: 'inherit' }).pid)`]);
   const result = step.run();
   await until(() => step.output.includes('\n'));
   const pid = Number(step.output);
