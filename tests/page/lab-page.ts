@@ -91,7 +91,7 @@ export interface LabPage {
 
 /** The page, opened, and `window.lab` there (`lab` is also the id of an element until then). */
 async function waitForLab(page: Page): Promise<void> {
-  await page.waitForFunction(() => typeof window.lab?.run === 'function', undefined, { timeout: PATIENCE_MS });
+  await page.waitForFunction(() => typeof window.lab?.run === 'function');
 }
 
 /** While a cluster resumes, the map draws a picture of it. A hidden page draws nothing. */

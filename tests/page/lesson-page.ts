@@ -26,9 +26,7 @@ export class LessonPage {
 
   /** Waits until the lesson is prepared and shows this step, from 1. */
   atStep(step: number): Promise<void> {
-    return this.#page
-      .locator(`.lesson-column:is([data-phase=working], [data-phase=finished]) [data-step="${step}"]`)
-      .waitFor({ timeout: PATIENCE_MS });
+    return this.#page.locator(`.lesson-column:is([data-phase=working], [data-phase=finished]) [data-step="${step}"]`).waitFor();
   }
 
   passed(limitMs = PATIENCE_MS): Promise<void> {

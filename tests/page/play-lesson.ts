@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Locator } from 'playwright';
 import { commandsIn, lessonOf, marksOf, type Step } from '#lessons';
-import { openLab, PATIENCE_MS, until } from './lab-page.ts';
+import { openLab, until } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { markProblems } from './evidence.ts';
 
@@ -34,7 +34,6 @@ const [width = 1280, height = 720] = options.size.split('x').map(Number);
 const open = await openLab(null, { viewport: { width, height } });
 const { page } = open;
 const lesson = new LessonPage(page);
-page.setDefaultTimeout(PATIENCE_MS);
 mkdirSync(options.out, { recursive: true });
 
 function report(place: string, problem: string): void {

@@ -13,7 +13,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { STARTUP_FLAGS } from '../../../scripts/engine-flags.mjs';
 import { collectErrors, createProfile } from '../chromium.ts';
 import { firefoxPath, launchFirefox, newTab } from '../firefox.ts';
-import { PATIENCE_MS, until } from '../lab-page.ts';
+import { until } from '../lab-page.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'tabernetes stick '));
 const file = join(folder, 'lab.html');
@@ -42,8 +42,7 @@ async function study(tab: Tab): Promise<void> {
     await until('there is a lab', () => tab.evaluate(`typeof window.lab?.run === 'function'`));
     return tab.evaluate(`lab.ready.then(() => lab.run(${JSON.stringify(line)})).then(({ stdout, stderr }) => stdout + stderr)`);
   }
-  const textOf = (selector: string) =>
-    expect.poll(() => tab.evaluate(`document.querySelector('${selector}')?.textContent.trim()`), { timeout: PATIENCE_MS });
+  const textOf = (selector: string) => expect.poll(() => tab.evaluate(`document.querySelector('${selector}')?.textContent.trim()`));
   await tab.goto(`${pathToFileURL(file).href}?controlPlanes=1&workers=0&lang=de`);
   expect(await sh('kubectl create configmap kept; kubectl explain pod')).toContain('Pod is a collection of containers');
   await textOf('.xterm-rows').toContain('$');
@@ -66,7 +65,7 @@ async function study(tab: Tab): Promise<void> {
 test('in Chromium it boots, explains, keeps its cluster, opens a German lesson, and fetches nothing', async () => {
   const profile = await createProfile();
   const { context, page } = await profile.launch();
-  onTestFinished(() => context.close().then(profile.remove), PATIENCE_MS);
+  onTestFinished(() => context.close().then(profile.remove));
   const errors = collectErrors(page);
   const asked: string[] = [];
   context.on('request', (request) => asked.push(request.url()));
@@ -77,7 +76,7 @@ test('in Chromium it boots, explains, keeps its cluster, opens a German lesson, 
 
 test.skipIf(!firefoxPath)('in Firefox it boots, explains, keeps its cluster and opens a German lesson', async () => {
   const browser = await launchFirefox();
-  onTestFinished(() => browser.close(), PATIENCE_MS);
+  onTestFinished(() => browser.close());
   await study(await newTab(browser));
 });
 

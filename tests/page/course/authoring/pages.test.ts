@@ -7,7 +7,6 @@ import { folderWith, writeFiles } from '../../../unit/course/authoring/course-fo
 import { tabernetes } from '../../../unit/scripts/command/tabernetes.ts';
 import { seriousViolations } from '../../axe.ts';
 import { createProfile } from '../../chromium.ts';
-import { PATIENCE_MS } from '../../lab-page.ts';
 import { STORY } from '../../story.ts';
 
 const DOT = Buffer.from('R0lGODlhAQABAAAAACwAAAAAAQABAAACAkwBADs=', 'base64');
@@ -29,7 +28,7 @@ test('pages turn in place, update, and open offline', STORY, async () => {
   let stopping: Promise<void> | undefined;
   const stopServer = () => (stopping ??= server.close());
   onTestFinished(() => context.close().then(stopServer).then(profile.remove));
-  const eventually = <T>(look: () => T) => expect.poll(() => page.evaluate(look), { timeout: PATIENCE_MS });
+  const eventually = <T>(look: () => T) => expect.poll(() => page.evaluate(look));
   const place = () => `${document.title} | ${document.activeElement?.id} | ${'isSameDocument' in window}`;
 
   await page.goto(server.url);

@@ -38,7 +38,6 @@ describe("a lesson's cluster", () => {
   async function visit(deviceMemory: number, query: string): Promise<void> {
     await open?.close();
     open = await openLab(null);
-    open.page.setDefaultTimeout(PATIENCE_MS);
     await open.page.addInitScript(instrument, deviceMemory);
     await open.open(query);
     await open.ready();

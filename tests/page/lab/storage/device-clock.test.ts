@@ -129,7 +129,7 @@ test('a stuck cluster recovers, and its page then names faults of its clock and 
     await until('kubectl fails', async () => (await tab.run('kubectl get nodes')).stderr.includes('certificate has expired'));
     expect(await status()).toMatch(/^Certificates expired/);
     await tab.reload();
-    await tab.page.getByRole('alert').getByText('certificates have expired').waitFor({ timeout: PATIENCE_MS });
+    await tab.page.getByRole('alert').getByText('certificates have expired').waitFor();
     expect(await status()).toMatch(/^Certificates expired/);
     expect(await tab.sh('ssh control-plane kubeadm certs check-expiration')).toMatch(/apiserver +.*<invalid>/);
     await tab.page.getByRole('button', { name: 'Renew the certificates for me' }).click();

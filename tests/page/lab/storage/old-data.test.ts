@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';
 import { DAY_MS } from '../../../fixtures/old-clusters/index.ts';
 import { OLD_SCORM_VALUES, seedOldData } from '../../../fixtures/old-data/index.ts';
-import { openLab, PATIENCE_MS, UNVERSIONED_SMALL, until, type LabPage } from '../../lab-page.ts';
+import { openLab, UNVERSIONED_SMALL, until, type LabPage } from '../../lab-page.ts';
 import { hasPython, pack, unpack } from '../../packed.ts';
 import { openLms } from '../../small-lms.ts';
 import { lessonState, STORE_LESSON } from '../../store-lesson.ts';
@@ -15,8 +15,7 @@ const TASK = 'deployment-with-probe';
 
 let tab: LabPage;
 const button = (name: string) => tab.page.getByRole('button', { name, exact: true }).first();
-const textOf = (selector: string) =>
-  expect.poll(() => tab.page.locator(`${selector}:visible`).first().innerText(), { timeout: PATIENCE_MS });
+const textOf = (selector: string) => expect.poll(() => tab.page.locator(`${selector}:visible`).first().innerText());
 
 async function comeBack(view: string, laterMs?: number): Promise<void> {
   await seedOldData(tab.context, tab.url, laterMs);

@@ -12,7 +12,6 @@ import { root } from '../../../gates/source.ts';
 import { folderWith, LESSON } from '../../../unit/course/authoring/course-folder.ts';
 import { collectErrors, createProfile } from '../../chromium.ts';
 import { installPackage, isWindows, NPM, run, startCommand } from './installed-package.ts';
-import { PATIENCE_MS } from '../../lab-page.ts';
 import { playExampleCourse } from './live-course.ts';
 
 const scratch = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-package-')));
@@ -153,7 +152,7 @@ describe('in Chromium', () => {
     const errors = collectErrors(page);
     await page.goto(server.url);
     const output = (): Promise<string | null> => page.getByRole('status').textContent();
-    await expect.poll(output, { timeout: PATIENCE_MS }).toMatch(/worker-1 +Ready/);
+    await expect.poll(output).toMatch(/worker-1 +Ready/);
     // The descriptions are a file of their own, which the bundler has to take along.
     await page.getByLabel('Command').fill('kubectl explain pod.spec.nodeName');
     await page.keyboard.press('Enter');

@@ -1,13 +1,12 @@
 /** minikube's requests reach the page from the workstation's worker. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../lab-page.ts';
+import { openLab, SMALL, type LabPage } from '../../lab-page.ts';
 
 describe('minikube in the page', () => {
   let open: LabPage;
 
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: { width: 1280, height: 720 } });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     await open.ready();
   });
   afterAll(() => open?.close());

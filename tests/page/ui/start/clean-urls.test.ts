@@ -16,7 +16,7 @@ import { writeLessonPages } from '../../../../scripts/site.mjs';
 import { sampleOf } from '../../../sample.ts';
 import { folderWith, writeFiles } from '../../../unit/course/authoring/course-folder.ts';
 import { createProfile, type LaunchOptions } from '../../chromium.ts';
-import { PATIENCE_MS, untilSaved } from '../../lab-page.ts';
+import { untilSaved } from '../../lab-page.ts';
 
 const html = (body: string): string => `<!doctype html><html lang="en"><title>Course</title>${body}`;
 const COURSE_PAGE = html('<script src="/lab/live.js" defer></script><pre>cat note.txt</pre>');
@@ -38,7 +38,6 @@ async function openSite(trailingSlash?: boolean, options?: LaunchOptions) {
   const stop = () => server.close().closeAllConnections();
   const profile = await createProfile();
   const { context, page } = await profile.launch(options);
-  page.setDefaultTimeout(PATIENCE_MS);
   onTestFinished(async () => {
     await context.close();
     stop();

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CURRENT, releaseNamed } from '#releases';
 import { firefoxPath, launchFirefox, newTab } from '../../firefox.ts';
-import { PATIENCE_MS, SMALL, within } from '../../lab-page.ts';
+import { SMALL, within } from '../../lab-page.ts';
 import { serveLab } from '../../serve.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
 import { step, STORY } from '../../story.ts';
@@ -15,7 +15,7 @@ describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
   let page: Page;
 
   const ready = async (): Promise<void> => {
-    await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
+    await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await within(
       page.evaluate(() => lab.ready),
       'lab.ready',
@@ -50,7 +50,7 @@ describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
         stderr: '',
         exitCode: 0,
       });
-      await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', { timeout: PATIENCE_MS });
+      await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
       await expect.poll(() => page.evaluate(hasOfflineCopy)).toBe(true);
       await server.close();
       await page.reload();

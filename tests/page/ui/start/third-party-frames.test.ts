@@ -11,7 +11,7 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { collectErrors, createProfile } from '../../chromium.ts';
-import { PATIENCE_MS, SMALL, TINY } from '../../lab-page.ts';
+import { SMALL, TINY } from '../../lab-page.ts';
 import { serveLab } from '../../serve.ts';
 
 /** Chromium would start a renderer for each of these parts of its window, which nobody sees here. */
@@ -41,7 +41,7 @@ async function browserWith(storage: 'allowed' | 'partitioned' | 'blocked'): Prom
   writeFileSync(`${profile.folder}/Default/Preferences`, JSON.stringify(preferences));
   const args = storage === 'allowed' ? [] : [`--disable-features=Translate,OptimizationHints,MediaRouter,HttpsUpgrades,${BROWSER_UI}`];
   const { context, page } = await profile.launch({ args, wholeBrowser: true });
-  onTestFinished(() => context.close().then(profile.remove), PATIENCE_MS);
+  onTestFinished(() => context.close().then(profile.remove));
   return page;
 }
 
@@ -143,7 +143,7 @@ describe('a frame of another site', () => {
     );
     const frame = await embed(page, `${site.url}${TINY}&lang=de#learn`);
     const note = frame.getByText('Dein Fortschritt lässt sich nicht speichern').first();
-    expect(await note.innerText({ timeout: PATIENCE_MS })).toMatch(/schließt: Dein Browser blockiert [^']+\.$/);
+    expect(await note.innerText()).toMatch(/schließt: Dein Browser blockiert [^']+\.$/);
   });
 
   test('gets its lab however storage, locks and channels fail', async () => {

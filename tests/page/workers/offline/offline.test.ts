@@ -9,7 +9,7 @@ import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LEARNER_LOCK } from '#loader';
 import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
-import { TINY, PATIENCE_MS } from '../../lab-page.ts';
+import { TINY } from '../../lab-page.ts';
 import { publishNewVersion } from '../../new-version.ts';
 import { hasOfflineCopy } from '../../offline-copy.ts';
 import { hasPython, pack, servedByPython, unpack } from '../../packed.ts';
@@ -34,7 +34,6 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
   const listedFiles = (): string[] => JSON.parse(/"files":(\[.*?\])/.exec(readFileSync(join(site, 'service-worker.js'), 'utf8'))![1]!);
   async function launch(): Promise<void> {
     ({ context, page } = await profile.launch({ serviceWorkers: 'allow', wholeBrowser: true }));
-    page.setDefaultTimeout(PATIENCE_MS);
   }
 
   beforeAll(async () => {

@@ -48,10 +48,16 @@ describe('a reader that does not read', () => {
 
   beforeAll(async () => {
     server = await serveLab();
-    browser = await puppeteer.launch({ executablePath: browserPath!, headless: true, args: [...chromiumArgs, '--no-sandbox'] });
+    browser = await puppeteer.launch({
+      executablePath: browserPath!,
+      headless: true,
+      timeout: PATIENCE_MS,
+      args: [...chromiumArgs, '--no-sandbox'],
+    });
     page = (await browser.pages())[0]!;
+    page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(server.url + SMALL);
-    await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
+    await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => lab.ready);
     await page.evaluate((stdin) => lab.run('kubectl apply -f -', { stdin }), POD);
     await until('the whole log is written', async () =>

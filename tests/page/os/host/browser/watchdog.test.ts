@@ -4,7 +4,7 @@
 // @covers src/ui/i18n/de/status.ts
 import type { Locator, Worker } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../lab-page.ts';
+import { openLab, SMALL, until, type LabPage } from '../../../lab-page.ts';
 
 declare global {
   /** Every machine that has been reported as stuck since the test last looked. */
@@ -18,7 +18,7 @@ describe('the watchdog', () => {
   let tab: LabPage;
   const header = (): Locator => tab.page.locator('header').first();
   const card = (name: string): Locator => tab.page.locator(`[data-thing=machine][data-machine=${name}]`);
-  const shows = (place: Locator, text: string | RegExp): Promise<void> => place.getByText(text).first().waitFor({ timeout: PATIENCE_MS });
+  const shows = (place: Locator, text: string | RegExp): Promise<void> => place.getByText(text).first().waitFor();
   const becomes = (name: string, state: string) => until(`${name} is ${state}`, async () => (await tab.machine(name)).state === state);
   const takeReported = (): Promise<string[]> => tab.page.evaluate(() => [...reported].filter((name) => reported.delete(name)));
 

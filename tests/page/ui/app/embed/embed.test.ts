@@ -5,7 +5,7 @@
 // @covers src/ui/state/named-panels.ts
 import type { Frame } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openLab, PATIENCE_MS, until, type LabPage } from '../../../lab-page.ts';
+import { openLab, until, type LabPage } from '../../../lab-page.ts';
 import { LessonPage } from '../../../lesson-page.ts';
 import { terminalMenu } from '../../../dock.ts';
 import { step, STORY } from '../../../story.ts';
@@ -32,7 +32,6 @@ describe('embedded', () => {
 
   beforeAll(async () => {
     tab = await openLab(null);
-    tab.page.setDefaultTimeout(PATIENCE_MS);
   });
   afterAll(() => tab?.close());
 

@@ -6,7 +6,7 @@
 // @covers src/ui/state/guides.ts
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../axe.ts';
-import { CURRENT_VERSION, openLab, PATIENCE_MS } from '../../../lab-page.ts';
+import { CURRENT_VERSION, openLab } from '../../../lab-page.ts';
 import { step, STORY } from '../../../story.ts';
 
 test('a guide is found, run beside the map, and kept open', STORY, async () => {
@@ -15,7 +15,6 @@ test('a guide is found, run beside the map, and kept open', STORY, async () => {
   });
   onTestFinished(() => tab.close());
   const { page } = tab;
-  page.setDefaultTimeout(PATIENCE_MS);
   const says = (selector: string) => expect.poll(() => page.locator(selector).first().innerText());
   const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   const showDetails = () =>

@@ -11,7 +11,7 @@ import { solutionText, taskOf } from '#lessons';
 import { serveFolder, type FileServer } from '../../../../../scripts/static-server.mjs';
 import { recordIn, suspendDataOf } from '../../../../../src/ui/app/scorm/suspend-data.ts';
 import { createProfile, type Profile } from '../../../chromium.ts';
-import { PATIENCE_MS, SMALL, until, storedText } from '../../../lab-page.ts';
+import { SMALL, until, storedText } from '../../../lab-page.ts';
 import { hasPython, pack, unpack } from '../../../packed.ts';
 import { refuseOfflineCopy, serveLab } from '../../../serve.ts';
 import { openLms, type SmallLms } from '../../../small-lms.ts';
@@ -86,7 +86,6 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     server = await serveFolder({ folder });
     profile = await createProfile();
     ({ context, page } = await profile.launch({ serviceWorkers: 'allow', prefetchesCode: false }));
-    page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(server.url);
   });
   afterAll(async () => {

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
 import { CURRENT, releaseNamed } from '#releases';
-import { openLab, PATIENCE_MS } from '../../../lab-page.ts';
+import { openLab } from '../../../lab-page.ts';
 import { openRecordedPage } from '../../../recorded-page.ts';
 
 const expectHeader = (page: Page, versions: string) =>
@@ -42,9 +42,9 @@ test('a lesson that a link opens on the wrong version offers the right one', asy
   const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.35');
   onTestFinished(() => tab.close());
   const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.34' });
-  await reopen.click({ timeout: PATIENCE_MS });
-  await tab.page.locator('header .simulated', { hasText: '1.34' }).waitFor({ timeout: PATIENCE_MS });
-  await tab.page.locator('.lesson-column [data-step]').first().waitFor({ timeout: PATIENCE_MS });
+  await reopen.click();
+  await tab.page.locator('header .simulated', { hasText: '1.34' }).waitFor();
+  await tab.page.locator('.lesson-column [data-step]').first().waitFor();
   expect(await reopen.count()).toBe(0);
   expect(tab.errors).toEqual([]);
 });

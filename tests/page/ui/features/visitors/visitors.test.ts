@@ -4,14 +4,13 @@
 // @covers src/ui/features/cluster/map/visitors-row.svelte
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../axe.ts';
-import { CURRENT_VERSION, openLab, PATIENCE_MS, untilSaved } from '../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, untilSaved } from '../../../lab-page.ts';
 import { step, STORY } from '../../../story.ts';
 
 test('a learner sees what the loss of a worker node costs', STORY, async () => {
   const tab = await openLab(`?controlPlanes=1&workers=2&${CURRENT_VERSION}`);
   onTestFinished(() => tab.close());
   const { page } = tab;
-  page.setDefaultTimeout(PATIENCE_MS);
   const button = (name: string | RegExp) => page.getByRole('button', { name });
   const strip = page.getByRole('region', { name: 'Availability' });
   const verdict = (text: string) => strip.locator('[data-lane=visits]').getByText(text).waitFor();
@@ -25,7 +24,7 @@ test('a learner sees what the loss of a worker node costs', STORY, async () => {
     await button('Pause').click();
     await button('Deploy a shop with visitors').click();
     await verdict('No outage');
-    await expect.poll(() => page.locator('.map .pod.serving').count(), { timeout: PATIENCE_MS }).toBe(3);
+    await expect.poll(() => page.locator('.map .pod.serving').count()).toBe(3);
   });
 
   await step('a worker node loses power, and Undo takes that back', async () => {

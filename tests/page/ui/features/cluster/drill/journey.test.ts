@@ -1,12 +1,11 @@
 /** Test my cluster and Watch it, by clicks, on real Web Workers. */
 import { expect, onTestFinished, test } from 'vitest';
-import { CURRENT_VERSION, openLab, PATIENCE_MS, until } from '../../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, until } from '../../../../lab-page.ts';
 
 test('shows the first row, cancels, plays the trial on a copy, and leaves the cluster as it was', async () => {
   const tab = await openLab(`?controlPlanes=1&workers=2&${CURRENT_VERSION}`);
   onTestFinished(() => tab.close());
   const { page } = tab;
-  page.setDefaultTimeout(PATIENCE_MS);
   const click = (name: string) => page.getByRole('button', { name }).click();
   await tab.ready();
   // Without pods on worker-1, the first trial doesn't have to wait for an eviction.

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../../lab-page.ts';
+import { openLab, SMALL, until, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the map', () => {
@@ -85,7 +85,7 @@ describe('the map', () => {
     await page.locator('.pod.bad').waitFor();
     await tab.sh(`sleep 1; kubectl delete pod ${(await pod().getAttribute('data-pod'))!.split('/')[1]}`);
     const lines = () => page.locator('.owner .name[title^="web"]').evaluateAll((names) => names.map((name) => name.getAttribute('title')));
-    await expect.poll(lines, { timeout: PATIENCE_MS }).toEqual(['web new nginx:none', 'web old nginx:1.27']);
+    await expect.poll(lines).toEqual(['web new nginx:none', 'web old nginx:1.27']);
   });
 
   test('is redrawn once a second while the cluster is idle, and its messages still move', async () => {
@@ -144,7 +144,7 @@ describe('the map', () => {
     await worker().locator('[data-component="kubelet"]').click({ button: 'right' });
     await item('Freeze').click();
     await page.evaluate(() => lab.time.setRate(60));
-    await worker().getByTitle('NotReady: unreachable').waitFor({ timeout: PATIENCE_MS });
+    await worker().getByTitle('NotReady: unreachable').waitFor();
     expect(await worker().evaluate((card) => getComputedStyle(card).borderStyle)).toBe('dashed');
   });
 });

@@ -3,14 +3,14 @@
 // @covers src/ui/i18n/en/exam.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';
+import { openLab, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
 describe('mock exams', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
-  const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' '), { timeout: PATIENCE_MS });
+  const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' '));
   const working = () => part('.lesson-column[data-phase=working]').waitFor();
   const secondsLeft = async (): Promise<number> =>
     (await part('[role=timer]').innerText()).split(':').reduce((sum, each) => sum * 60 + Number(each), 0);
@@ -33,7 +33,6 @@ describe('mock exams', () => {
 
   beforeAll(async () => {
     open = await openLab(`${SMALL}#practice`, { viewport: { width: 1280, height: 720 } });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     await open.ready();
   });
   beforeEach(() => open.page.evaluate(() => void (location.hash = 'practice')));

@@ -21,7 +21,7 @@ import { english as questions } from '../../../../../../src/ui/i18n/en/quiz-ques
 import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { pickFile } from '../../../../file-picker.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
+import { openLab, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 const OWN_LESSON = `---
@@ -49,13 +49,12 @@ describe('learning without a lesson', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(selector);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name });
-  const says = (selector: string) => expect.poll(() => part(selector).first().innerText(), { timeout: PATIENCE_MS });
+  const says = (selector: string) => expect.poll(() => part(selector).first().innerText());
   const go = (hash: string) => open.page.evaluate((next) => void (location.hash = next), hash);
   const hash = (): string => new URL(open.page.url()).hash;
 
   beforeAll(async () => {
     open = await openLab(`${SMALL}#learn`);
-    open.page.setDefaultTimeout(PATIENCE_MS);
     await open.page.setViewportSize({ width: 1280, height: 720 });
   });
   afterAll(() => open?.close());

@@ -16,7 +16,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openView, showTab } from '../../../../dock.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../../../lab-page.ts';
+import { openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -28,9 +28,8 @@ const first = (await lessonOf('who-is-who'))!;
 describe('Learn', () => {
   let open: LabPage;
   let lesson: LessonPage;
-  const seen = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
-  const says = (selector: string) => seen(async () => (await part(selector).allInnerTexts()).join(' ').replace(/\s+/g, ' ').trim());
+  const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' ').replace(/\s+/g, ' ').trim());
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
   const atStep = (step: number) => lesson.atStep(step);
   const enter = (line: string) => lesson.type(line);
@@ -44,13 +43,12 @@ describe('Learn', () => {
       return { texts, observer };
     }, selector);
     await button(name).click();
-    await seen(() => shown.evaluate(({ texts }) => [...texts].join())).toContain(words);
+    await expect.poll(() => shown.evaluate(({ texts }) => [...texts].join())).toContain(words);
     await shown.evaluate(({ observer }) => observer.disconnect());
   }
 
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: DESK });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     lesson = new LessonPage(open.page);
     await open.ready();
   });
@@ -77,9 +75,9 @@ describe('Learn', () => {
       expect(await lesson.part('[data-checks]').count()).toBe(0);
       // The question is answered on the map, by key and by click, and nothing else is singled out meanwhile.
       await part('.map [data-machine=control-plane] > .title').press('Enter');
-      await seen(() => lesson.part('[data-state=on]').getAttribute('data-choice')).toBe('3');
+      await expect.poll(() => lesson.part('[data-state=on]').getAttribute('data-choice')).toBe('3');
       await part('.map [data-machine=workstation]').click();
-      await seen(() => lesson.part('[data-state=on]').getAttribute('data-choice')).toBe('5');
+      await expect.poll(() => lesson.part('[data-state=on]').getAttribute('data-choice')).toBe('5');
       expect([await part('aside').count(), await part('[data-spot=lit]').count()]).toEqual([0, 0]);
       await says('.control.primary').toBe('Run');
       await lesson.run(lesson.commands.first());
@@ -132,7 +130,7 @@ describe('Learn', () => {
     });
 
     await step('a comparison stops the lesson’s cluster until a command of the lesson is run', async () => {
-      const rate = () => seen(() => open.page.evaluate(() => lab.time.rate));
+      const rate = () => expect.poll(() => open.page.evaluate(() => lab.time.rate));
       await open.page.evaluate(() => (location.hash = 'compare'));
       await button('Start both').click();
       await rate().toBe(0);
@@ -185,7 +183,7 @@ describe('Learn', () => {
       await says('.control.primary').toBe('Start lesson 1');
       await open.page.evaluate(() => (location.hash = 'map/machine/control-plane/kube-scheduler'));
       await button('Related lesson').click();
-      await seen(async () => open.page.url()).toContain('lesson=scheduler-writes-a-name');
+      await expect.poll(async () => open.page.url()).toContain('lesson=scheduler-writes-a-name');
     });
 
     await step('alone and only to look at, it has no verbs; progress that cannot be kept is said', async () => {

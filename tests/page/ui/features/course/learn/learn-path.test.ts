@@ -69,7 +69,6 @@ describe('the path, played in the page', () => {
 
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: { width: 1280, height: 720 }, reportsMemory: true });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     shown = new LessonPage(open.page);
     course = await courseOf(open.page);
   });

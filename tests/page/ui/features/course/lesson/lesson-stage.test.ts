@@ -3,7 +3,7 @@
 // @covers src/ui/features/workbench/workspace/host-files.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, type LabPage, untilSaved } from '../../../../lab-page.ts';
+import { openLab, type LabPage, untilSaved } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -15,7 +15,6 @@ const rows = () => expect.poll(() => part('.xterm-rows').locator('> div').count(
 
 beforeAll(async () => {
   tab = await openLab(null);
-  tab.page.setDefaultTimeout(PATIENCE_MS);
   lesson = new LessonPage(tab.page);
 });
 afterAll(() => tab?.close());

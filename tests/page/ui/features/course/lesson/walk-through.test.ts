@@ -6,7 +6,7 @@
 // @covers src/ui/features/course/steps/placeholder-fields.svelte
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS } from '../../../../lab-page.ts';
+import { openLab } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
 const PAGE = `---
@@ -45,7 +45,6 @@ test('a page without checks is a walk-through', async () => {
   onTestFinished(() => open.close());
   const { page } = open;
   const lesson = new LessonPage(page);
-  page.setDefaultTimeout(PATIENCE_MS);
   await open.context.route(`${open.url}my/page.md`, (route) => route.fulfill({ body: PAGE }));
   await open.context.route(`${open.url}my/next.md`, (route) => route.fulfill({ body: '---\ntitel: A\nsetpu: ls\n---\n# Next' }));
   await open.open('?lesson=my/page.md');

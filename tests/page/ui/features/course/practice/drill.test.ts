@@ -2,14 +2,13 @@
 // @covers src/ui/features/course/task/drill-miss.svelte
 // @covers src/ui/features/course/task/drill-progress.svelte
 import { expect, onTestFinished, test } from 'vitest';
-import { openLab, PATIENCE_MS } from '../../../../lab-page.ts';
+import { openLab } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 test("grading shows its trials, can be canceled, and explains a failure with the drill's cause", STORY, async () => {
   const open = await openLab('?task=survive-a-lost-node&seed=0', { viewport: { width: 1280, height: 720 } });
   onTestFinished(() => open.close());
   const { page } = open;
-  page.setDefaultTimeout(PATIENCE_MS);
   await page.locator('.task-column[data-phase=working]').waitFor();
 
   await step('Cancel ends the grading, and gives the focus back to Grade', async () => {

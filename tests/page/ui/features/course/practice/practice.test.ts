@@ -38,7 +38,6 @@ describe('Practice', () => {
 
   beforeAll(async () => {
     open = await openLab(`${SMALL}#learn`, { viewport: { width: 1280, height: 720 } });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     column = new LessonPage(open.page);
     await open.ready();
     await open.sh('kubectl create configmap mine');
@@ -87,7 +86,7 @@ describe('Practice', () => {
       await button('Leave the task').click();
       await says('[data-domain=workloads]').toContain('Create a Deployment with a probe Solved');
       expect(query()).toEqual(Object.fromEntries(new URLSearchParams(SMALL)));
-      await expect.poll(() => open.sh('kubectl get configmap mine'), { timeout: PATIENCE_MS }).toContain('mine');
+      await expect.poll(() => open.sh('kubectl get configmap mine')).toContain('mine');
     });
 
     await step('a broken file and a setup that fails say why', async () => {
@@ -210,7 +209,6 @@ describe('a task in the element', () => {
   let site: CourseSite;
   beforeAll(async () => {
     site = await openCourseSite();
-    site.page.setDefaultTimeout(PATIENCE_MS);
   });
   afterAll(() => site?.close());
 
@@ -230,7 +228,7 @@ describe('a task in the element', () => {
     await textIn(inside, '.xterm-rows').toContain('note created');
     await column.button('grade').click();
     await expect
-      .poll(() => site.page.evaluate('grades'), { timeout: PATIENCE_MS })
+      .poll(() => site.page.evaluate('grades'))
       .toEqual([{ task: 'own.md', seed: 1, points: 6, of: 6, hintsUsed: 1, sawSolution: false }]);
     await textIn(inside, '[data-account]').toMatch(/Someone scaled it down\..*Effect.*Cure.*Recovery/);
     await textIn(inside, '[data-incident-plot]').toMatch(/shop is ready The ConfigMap exists Your changes/);

@@ -3,7 +3,7 @@
 import { lessonOf, questionTexts } from '#lessons';
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, SMALL } from '../../../../lab-page.ts';
+import { openLab, SMALL } from '../../../../lab-page.ts';
 
 test('Review asks what was missed, explains it and schedules it', async () => {
   const { steps, title } = (await lessonOf('who-is-who'))!;
@@ -11,9 +11,8 @@ test('Review asks what was missed, explains it and schedules it', async () => {
   const open = await openLab(`${SMALL}#learn/quiz/nodes`, { viewport: { width: 1280, height: 720 } });
   onTestFinished(() => open.close());
   const { page } = open;
-  page.setDefaultTimeout(PATIENCE_MS);
   const click = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
-  const shows = (selector: string) => expect.poll(() => page.locator(selector).last().innerText(), { timeout: PATIENCE_MS });
+  const shows = (selector: string) => expect.poll(() => page.locator(selector).last().innerText());
   await open.ready();
   await page.locator('.quiz [data-choice]:not([data-choice=cri])').first().check();
   await click('Check answer');

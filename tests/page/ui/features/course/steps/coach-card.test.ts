@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -13,7 +13,6 @@ describe('the coach’s card', () => {
 
   beforeAll(async () => {
     open = await openLab(null, { viewport: { width: 1280, height: 720 } });
-    open.page.setDefaultTimeout(PATIENCE_MS);
     await open.page.route(`${open.url}view-lesson.md`, (route) => route.fulfill({ body: readFileSync('tests/page/view-lesson.md') }));
     lesson = new LessonPage(open.page);
   });

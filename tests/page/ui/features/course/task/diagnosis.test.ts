@@ -5,13 +5,12 @@
 // @covers src/ui/state/diagnoses.svelte.ts
 // @covers src/ui/state/lab/live-facts.svelte.ts
 import { expect, onTestFinished, test } from 'vitest';
-import { openLab, PATIENCE_MS, SMALL } from '../../../../lab-page.ts';
+import { openLab, SMALL } from '../../../../lab-page.ts';
 
 test('a grade names the first cause, and its link opens the scene on that object', async () => {
   const open = await openLab(`${SMALL}&task=service-does-not-respond&seed=2`, { viewport: { width: 1280, height: 720 } });
   onTestFinished(() => open.close());
   const { page } = open;
-  page.setDefaultTimeout(PATIENCE_MS);
   const checks = page.locator('[data-checks]');
   await page.locator('.task-column[data-phase=working]', { hasText: 'bikes' }).waitFor();
   await page.evaluate(() => (location.hash = '#map?scene=load'));

@@ -9,7 +9,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { TINY, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { TINY, openLab, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the add-ons', () => {
@@ -20,7 +20,7 @@ describe('the add-ons', () => {
   const disk = () => row('Disk latency').locator('figcaption');
   const article = () => tab.page.getByRole('article');
   const textOf = async (part: Locator) => (await part.allTextContents()).join('\n');
-  const shows = (part: Locator, text: RegExp) => expect.poll(() => textOf(part), { timeout: PATIENCE_MS }).toMatch(text);
+  const shows = (part: Locator, text: RegExp) => expect.poll(() => textOf(part)).toMatch(text);
   /** Skips time, which then goes on at its own speed. */
   const pass = (seconds: number) =>
     tab.page.evaluate(async (ms) => {

@@ -6,15 +6,14 @@
 // @covers src/ui/i18n/en/etcd.ts
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { CURRENT_VERSION, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, type LabPage } from '../../../../lab-page.ts';
 import { terminalMenu } from '../../../../dock.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the view of etcd', () => {
   let open: LabPage;
-  const seen = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
   const part = (name: string) => open.page.getByRole('region', { name, exact: true });
-  const says = (name: string) => seen(async () => (await part(name).innerText()).replace(/\s+/g, ' '));
+  const says = (name: string) => expect.poll(async () => (await part(name).innerText()).replace(/\s+/g, ' '));
   const click = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).click();
   const row = (name: string) => part('etcd').locator('tr', { hasText: name }).first().locator('td').allInnerTexts();
   const etcdctl = (args: string) => open.sh(`source ~/etcdctl.env && etcdctl ${args}`);
@@ -31,28 +30,30 @@ describe('the view of etcd', () => {
     await open.ready();
 
     await step('shows one leader, and who is really connected and watches', async () => {
-      await seen(async () => (await row('Role')).sort()).toEqual(['follower', 'follower', 'leader']);
+      await expect.poll(async () => (await row('Role')).sort()).toEqual(['follower', 'follower', 'leader']);
       await says('Clients').toMatch(/control-plane\S* connected to etcd on etcd-1, etcd-2, etcd-3 CN=kube-apiserver-etcd-client/);
       await says('Clients').toContain('workstation disconnected');
-      await seen(() => part('Watchers').textContent()).toContain('/registry/pods/');
+      await expect.poll(() => part('Watchers').textContent()).toContain('/registry/pods/');
       await click('etcd-2');
       await open.page.locator('aside').getByText('etcd-2').first().waitFor();
       await open.page.goBack();
     });
 
     await step('shows a write in every log, also while time stands still', async () => {
-      await seen(() =>
-        open.page.evaluate(async () => {
-          await lab.time.setRate(1);
-          await lab.run('source ~/etcdctl.env && etcdctl put mark 1');
-          await lab.time.setRate(0);
-          await lab.time.step(200);
-          const { lastIndex } = (await lab.machines.inspect('etcd-1', 'etcd')) as { lastIndex: number };
-          // Again if the cluster's own writes have pushed it out of sight.
-          return JSON.stringify(await lab.machines.inspect('etcd-1', 'etcd', { indexes: [lastIndex, lastIndex - 1] }));
-        }),
-      ).toContain('put mark');
-      await seen(() => row('put mark')).toEqual(Array(3).fill(expect.stringMatching(/term \d+\s+committed/)));
+      await expect
+        .poll(() =>
+          open.page.evaluate(async () => {
+            await lab.time.setRate(1);
+            await lab.run('source ~/etcdctl.env && etcdctl put mark 1');
+            await lab.time.setRate(0);
+            await lab.time.step(200);
+            const { lastIndex } = (await lab.machines.inspect('etcd-1', 'etcd')) as { lastIndex: number };
+            // Again if the cluster's own writes have pushed it out of sight.
+            return JSON.stringify(await lab.machines.inspect('etcd-1', 'etcd', { indexes: [lastIndex, lastIndex - 1] }));
+          }),
+        )
+        .toContain('put mark');
+      await expect.poll(() => row('put mark')).toEqual(Array(3).fill(expect.stringMatching(/term \d+\s+committed/)));
       await open.page.evaluate(() => lab.time.setRate(1));
     });
 
@@ -73,7 +74,7 @@ describe('the view of etcd', () => {
     await step('a new shell opens the shut terminal and has the keyboard', async () => {
       await part('Terminal').getByRole('button', { name: 'Show' }).waitFor();
       await terminalMenu(open.page, 'New shell');
-      await seen(height).toBe(168);
+      await expect.poll(height).toBe(168);
       await open.page.keyboard.type('seq 4200 4242\n');
       await says('Terminal').toContain('4241');
       expect(await height()).toBe(168);

@@ -7,7 +7,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { createProfile, SKIP_PREFETCH, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
 import { firefoxPath, launchFirefox, newTab } from '../../../../firefox.ts';
-import { PATIENCE_MS, SMALL, until } from '../../../../lab-page.ts';
+import { SMALL, until } from '../../../../lab-page.ts';
 import { refuseOfflineCopy, serveLab } from '../../../../serve.ts';
 import { ENTER, launchWebKit, webKitPaths } from '../../../../webkit.ts';
 
@@ -149,7 +149,7 @@ describe('the editor in Chromium', () => {
 
 test.skipIf(!firefoxPath)('the editor in Firefox suggests a field, announces an error, and creates the fixed object', async () => {
   const browser = await launchFirefox();
-  onTestFinished(() => browser.close(), PATIENCE_MS);
+  onTestFinished(() => browser.close());
   const page = await newTab(browser);
   await page.setViewport({ width: 1280, height: 720 });
   await page.evaluateOnNewDocument(SKIP_PREFETCH);
@@ -164,7 +164,7 @@ test.skipIf(!firefoxPath)('the editor in Firefox suggests a field, announces an 
 
 test.skipIf(!webKitPaths)('the editor in WebKit suggests a field, announces an error, and creates the fixed object', async () => {
   const browser = await launchWebKit();
-  onTestFinished(() => browser.close(), PATIENCE_MS);
+  onTestFinished(() => browser.close());
   await browser.send('POST', 'window/rect', { width: 1280, height: 900 });
   await browser.goto(server.url + START);
   async function type(text: string): Promise<void> {

@@ -11,7 +11,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labFile } from '#lab/file';
 import { seriousViolations } from '../../../../axe.ts';
-import { TINY, openLab, PATIENCE_MS, until, type LabPage } from '../../../../lab-page.ts';
+import { TINY, openLab, until, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 const QUOTA_BYTES = 24 * 1024 ** 2;
@@ -21,8 +21,7 @@ let second: Page;
 let saved: Buffer;
 
 const press = (name: string, page = tab.page): Promise<void> => page.locator('aside').getByRole('button', { name, exact: true }).click();
-const sees = (text: string | RegExp, page = tab.page): Promise<void> =>
-  page.locator('aside').getByText(text).waitFor({ timeout: PATIENCE_MS });
+const sees = (text: string | RegExp, page = tab.page): Promise<void> => page.locator('aside').getByText(text).waitFor();
 const databases = (page: Page): Promise<string> =>
   page.evaluate(async () => (await indexedDB.databases()).flatMap(({ name }) => (name?.startsWith('tabernetes/') ? name : [])).join());
 

@@ -13,7 +13,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { terminalMenu } from '../../../../dock.ts';
 import { isMarkInView, markProblems } from '../../../../evidence.ts';
-import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -28,7 +28,6 @@ const chooseOption = (name: string) => terminalMenu(open.page, name);
 
 beforeAll(async () => {
   open = await openLab(null, { viewport: { width: 1280, height: 720 } });
-  open.page.setDefaultTimeout(PATIENCE_MS);
   // Progress is stored by the file's name, so each test has its own.
   for (const name of ['marks.md', 'framed.md'])
     await open.page.route(open.url + name, (route) =>

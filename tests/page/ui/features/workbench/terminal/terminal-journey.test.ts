@@ -31,6 +31,7 @@ const launchChromium = (): Promise<Browser> =>
   puppeteer.launch({
     executablePath: lightPath!,
     headless: 'shell',
+    timeout: PATIENCE_MS,
     args: [...chromiumArgs, ...ENGINE_ARGS, '--no-sandbox', '--force-prefers-reduced-motion'],
   });
 
@@ -52,7 +53,7 @@ async function copyAndOpen(browser: Browser): Promise<Page> {
   for (const key of ['a', 'c'] as const) await pressWithControl(page, key);
   await page.evaluateOnNewDocument(SKIP_PREFETCH);
   await page.goto(server.url + SMALL);
-  await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
+  await page.waitForFunction(() => typeof window.lab?.run === 'function');
   await page.evaluate(() => lab.ready);
   await page.locator('.xterm').click();
   return page;
