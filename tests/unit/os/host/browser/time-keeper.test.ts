@@ -48,6 +48,7 @@ it.each([
   const port = {
     postMessage({ round = 0 }) {
       const data = { kind: 'idle', round, sent: 0, received: 0, nextAtMs: 0 };
+      // eslint-disable-next-line no-restricted-globals -- the timers are fake
       setTimeout(() => port.onmessage!({ data } as MessageEvent), answersAfterMs);
     },
     close() {},
