@@ -35,7 +35,7 @@ const filesOf = (name: keyof typeof PROJECTS): string[] => PROJECTS[name].map((f
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|recipes|every-step|start|unreliable-network|package|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|recipes|every-step|start|unreliable-network|lost-work|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -32,5 +32,7 @@ export const SMOKE = [
 
 export const JOURNEY = named('page', 'journey');
 
+export const PACKAGE = named('page/scripts/package', 'package');
+
 /** Only `npm run test:long` runs these: a random user, and every lesson on real workers. */
 export const LONG_RUNS = named('page/ui', 'random-user features/course/learn/learn-path');

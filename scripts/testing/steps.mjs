@@ -6,7 +6,7 @@ import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
-import { filesIn, JOURNEY, LONG_RUNS, PROJECTS, SMOKE } from './selection.mjs';
+import { filesIn, JOURNEY, LONG_RUNS, PACKAGE, PROJECTS, SMOKE } from './selection.mjs';
 import { testsOf } from './tests-of.mjs';
 
 /**
@@ -72,6 +72,8 @@ const STEPS = [
   { name: 'build', suite: 'test', commands: () => [['scripts/build.mjs']], showsOutput: true },
   // svelte-check would still report a deleted component from its folder.
   { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
+  // Packing takes minutes. Beside the other page tests, it would come close to the time limit.
+  { name: 'package', suite: 'full', project: 'page', files: PACKAGE, partOf: 'page', needs: [CHROMIUM] },
   {
     name: 'promises',
     suite: 'full',
@@ -93,7 +95,7 @@ const STEPS = [
   {
     name: 'page',
     suite: 'full',
-    ...restOf('page', ...JOURNEY, ...LONG_RUNS),
+    ...restOf('page', ...JOURNEY, ...PACKAGE, ...LONG_RUNS),
     needs: FULL_SUITE_PROGRAMS,
     // A simulation needs a third more CPU time while browsers keep interrupting it.
     runsAlone: true,
