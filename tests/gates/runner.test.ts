@@ -30,7 +30,7 @@ describe('the selection', () => {
   });
 
   test('takes steps, files and folders, and builds for page tests', () => {
-    expect(namesOf({ only: 'page' })).toEqual(['build', 'journey', 'package', 'page']);
+    expect(namesOf({ only: 'page' })).toEqual(['build', 'package', 'journey', 'page']);
     expect(namesOf({}, ['./tests/page/os/host/browser/time.test.ts'])).toEqual(['build', 'page']);
     expect(filesOf({}, ['tests/lessons/']).sort()).toEqual(filesIn('lessons'));
   });
