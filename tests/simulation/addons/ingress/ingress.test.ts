@@ -50,11 +50,33 @@ describe('the ingress add-on', () => {
       `${ingress('fallback', 'fallback.test/a=a:80')} --default-backend=b:80`,
       `${ingress('other', 'other.test/*=a:80')} --class=other`,
       ingress('moved', 'moved.test/*=a:80', 'permanent-redirect=http://web.test/a'),
-      ingress('auth', 'auth.test/*=a:80', 'auth-type=basic', 'auth-secret=users', 'whitelist-source-range=0.0.0.0/0'),
+      ingress('auth', 'auth.test/*=a:80', 'auth-type=basic', 'auth-secret=users', 'auth-realm=Staff', 'whitelist-source-range=0.0.0.0/0'),
       ingress('office', 'office.test/*=a:80', 'whitelist-source-range=192.0.2.0/24'),
       ingress('sticky', 'sticky.test/*=both:80', 'affinity=cookie'),
       ingress('main', 'canary.test/*=a:80'),
       ingress('canary', 'canary.test/*=b:80', 'canary=true', 'canary-weight=50', 'canary-by-header=New'),
+      ingress('plain', 'plain.test/*=a:80,tls=tls', 'ssl-redirect=false', 'upstream-vhost=inner.test'),
+      ingress('forced', 'forced.test/*=a:80', 'force-ssl-redirect=true'),
+      ingress('away', 'away.test/*=a:80', 'temporal-redirect=http://web.test/a'),
+      ingress('denied', 'denied.test/*=a:80', 'denylist-source-range=192.0.2.1,10.0.0.0/8'),
+      ingress('named', 'named.test/*=a:80', 'affinity=cookie', 'session-cookie-name=route', 'session-cookie-max-age=60'),
+      ingress('stable', 'beta.test/*=a:80 all.test/*=a:80 broken.test/*=a:80'),
+      ingress(
+        'beta',
+        'beta.test/*=b:80',
+        'canary=true',
+        'canary-by-header=Track',
+        'canary-by-header-value=beta',
+        'canary-by-cookie=tester',
+      ),
+      ingress(
+        'all',
+        'all.test/*=b:80 broken.test/*=none:80',
+        'canary=true',
+        'canary-weight=10',
+        'canary-weight-total=10',
+        'canary-by-header=New',
+      ),
       `${K} rollout status deploy/ingress-nginx-controller && kubectl wait --for=condition=Ready pod --all && sleep 2`,
       "IP=$(kubectl get ingress web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')",
     ])
@@ -79,6 +101,21 @@ describe('the ingress add-on', () => {
     ['auth.test/', '', /<h1>401/],
     ['auth.test/', '-u foo:baz', /<h1>401/],
     ['auth.test/', '-u foo:bar', /by a/],
+    ['auth.test/', '', /WWW-Authenticate: Basic realm="Staff"/i],
+    ['WEB.test:80/a?x=1', '', /by a.*GET \/a\?x=1 /s],
+    ['web.test/a', '-X DELETE -H "Color: blue"', /DELETE \/a .*Color: blue\n/s],
+    ['web.test/a', '', /X-Forwarded-Host: web.test\n.*X-Forwarded-Port: 80\n/s],
+    ['plain.test/', '', /by a.*\nHost: inner.test\n/s],
+    ['forced.test/x?y=1', '', /1.1 308.*Location: https:..forced.test.x\?y=1\r/s],
+    ['away.test/', '', /1.1 302.*Location: http:..web.test\/a\r/s],
+    ['denied.test/', '', /<h1>403/],
+    ['named.test/', '', /Set-Cookie: route=[\w-]+; Max-Age=60; Path=\/; HttpOnly/i],
+    ['beta.test/', '-H "Track: beta"', /by b/],
+    ['beta.test/', '-H "Track: always"', /by a/],
+    ['beta.test/', '-H "Cookie: theme=dark; tester=always"', /by b/],
+    ['all.test/', '', /by b/],
+    ['all.test/', '-H "New: never"', /by a/],
+    ['broken.test/', '', /by a/],
     ['office.test/', '', /<h1>403/],
   ])('answers %s %s with %s', async (url, more, answer) => expect(await ask(url, more)).toMatch(answer));
 
@@ -98,6 +135,19 @@ describe('the ingress add-on', () => {
     expect(await podsOf('sticky.test/', `-H 'Cookie: ${/INGRESSCOOKIE=\w+/.exec(await ask('sticky.test/'))![0]}'`)).toHaveLength(1);
     expect(await podsOf('canary.test/')).toEqual(['a', 'b']);
     expect(await podsOf('canary.test/', '-H "New: always"')).toEqual(['b']);
+  });
+
+  it('follows an Ingress that is edited, and then deleted', async () => {
+    await student.sh(`${ingress('brief', 'brief.test/*=a:80')} && sleep 1`);
+    expect(await ask('brief.test/')).toContain('by a');
+    await student.sh(`${ingress('brief', 'brief.test/*=b:80')} --dry-run=client -o yaml | kubectl replace -f - && sleep 1`);
+    expect(await ask('brief.test/')).toContain('by b');
+    await student.sh('kubectl delete ingress brief && sleep 1');
+    expect(await ask('brief.test/')).toContain('<h1>404');
+  });
+
+  it("gives no address to another class's Ingress", async () => {
+    expect(await student.sh('kubectl get ingress other -o jsonpath={.status}')).toBe('{"loadBalancer":{}}');
   });
 
   it('times out behind a policy, and tells what it did', async () => {

@@ -173,6 +173,7 @@ describe('storage', () => {
       const described = await out('kubectl describe pvc data');
       for (const word of ['16Ki', 'ExternalExpanding', 'Resizing', 'FileSystemResizeRequired', 'FileSystemResizeSuccessful'])
         expect(described).toContain(word);
+      expect(await out('kubectl get pv --no-headers')).toMatch(/ 16Ki +RWX +Delete +Bound +default\/data /);
       expect(described).not.toContain('Conditions');
     });
 
@@ -225,6 +226,8 @@ describe('storage', () => {
         pod('back', claimed('back')),
       );
       await shows(inside('back', 'cat /v/l'), /^kept\n$/);
+      await apply(claim('tight', { ...wish('shared'), dataSource: { apiGroup, kind: 'VolumeSnapshot', name: 'then' } }));
+      await shows(events('tight'), 'requested volume size 8192 is less than the size 16384 for the source snapshot then');
       await student.sh('kubectl delete vs then');
       await shows('kubectl get vsc', 'No resources');
     });

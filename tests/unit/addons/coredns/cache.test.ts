@@ -50,3 +50,11 @@ test('its memory follows its entries, up to its capacity', () => {
 test.each(['cache 0', 'cache {\nsuccess many\n}', 'cache {\ndisable all\n}'])('%j is refused', (plugin) => {
   expect(() => cacheOf(plugin)).toThrow('plugin/cache');
 });
+
+test("a cached response has the new query's ID and the TTL that is left, and is only for its name and type", () => {
+  const { state, cache } = cacheOf('cache 30');
+  cache.put(queryOf(), found(30), 20);
+  state.nowMs = 12_000;
+  expect(cache.get({ ...queryOf(), id: 2 })).toMatchObject({ id: 2, answers: [{ ttl: 18 }] });
+  expect([cache.get(queryOf('web.example')), cache.get({ ...queryOf(), type: 'AAAA' })]).toEqual([undefined, undefined]);
+});

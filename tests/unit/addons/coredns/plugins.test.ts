@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DnsAnswer } from '../../../../src/os/host/index.ts';
 import { parseCorefile } from '../../../../src/addons/coredns/corefile.ts';
-import { answerBy, blockFor, rewritten, type PluginContext } from '../../../../src/addons/coredns/plugins.ts';
+import { answerBy, blockFor, rewritten, upstreamsOf, type PluginContext } from '../../../../src/addons/coredns/plugins.ts';
 
 const COREFILE = `
 .:53 {
@@ -69,4 +69,29 @@ describe('the blocks of a Corefile', () => {
     await ask('kubernetes.io');
     expect(asked).toEqual(['10.9.9.9 db.corp.example', '10.0.0.2 kubernetes.io']);
   });
+});
+
+const blockOf = (plugins: string) => parseCorefile(`.:53 {\n${plugins}\n}`, 'Corefile')[0]!;
+
+it.each([
+  ['exact old.test new.test', 'a.old.test', 'a.old.test'],
+  ['prefix old- new-', 'old-web.test', 'new-web.test'],
+  ['prefix old- new-', 'web.old-shop.test', 'web.old-shop.test'],
+  ['substring staging prod', 'web.staging.test', 'web.prod.test'],
+  ['suffix .old .new', 'web.old.test', 'web.old.test'],
+])('rewrite name %s turns %s into %s', (rule, name, expected) => {
+  expect(rewritten(blockOf(`rewrite name ${rule}`), name)).toBe(expected);
+});
+
+it.each([
+  ['db', ['10.1.0.2 60', '10.1.0.3 60']],
+  ['web.test', ['10.1.0.1 60']],
+])('hosts answers for %s from every line that lists it, with its TTL', async (name, expected) => {
+  const block = blockOf('hosts {\n10.1.0.1 web.test\n10.1.0.2 db.test db\n10.1.0.3 db # a standby\nttl 60\n}');
+  const { answers } = await answerBy(block, { id: 1, name, type: 'A' }, surroundings);
+  expect(answers.map(({ data, ttl }) => `${data} ${ttl}`)).toEqual(expected);
+});
+
+it('forwards to all listed servers, in their order', () => {
+  expect(upstreamsOf(blockOf('forward . 10.9.9.9:53 10.8.8.8'), 'db.test', surroundings)?.servers).toEqual(['10.9.9.9', '10.8.8.8']);
 });

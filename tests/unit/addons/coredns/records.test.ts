@@ -10,6 +10,13 @@ const service = (name: string, spec: object): Service =>
 const services: Readonly<Record<string, Service>> = {
   web: service('web', { clusterIP: '10.96.0.7', ports: [{ name: 'http', port: 80 }] }),
   headless: service('headless', { clusterIP: 'None', ports: [{ name: 'http', port: 80 }] }),
+  dns: service('dns', {
+    clusterIP: '10.96.0.10',
+    ports: [
+      { name: 'dns', port: 53, protocol: 'UDP' },
+      { name: 'metrics', port: 9153 },
+    ],
+  }),
   inside: service('inside', { type: 'ExternalName', externalName: 'web.default.svc.cluster.local' }),
   loop: service('loop', { type: 'ExternalName', externalName: 'loop.default.svc.cluster.local' }),
   outside: service('outside', { type: 'ExternalName', externalName: 'example.com' }),
@@ -48,6 +55,14 @@ describe('answers for the names of a cluster', () => {
       'SRV',
       ['SRV 0 50 8080 10-244-1-2.headless.default.svc.cluster.local.', 'SRV 0 50 8080 first.headless.default.svc.cluster.local.'],
     ],
+    ['_dns._udp.dns.default.svc.cluster.local', 'SRV', ['SRV 0 100 53 dns.default.svc.cluster.local.']],
+    ['_metrics._tcp.dns.default.svc.cluster.local', 'SRV', ['SRV 0 100 9153 dns.default.svc.cluster.local.']],
+    ['_dns._tcp.dns.default.svc.cluster.local', 'SRV', []],
+    [
+      'dns.default.svc.cluster.local',
+      'SRV',
+      ['SRV 0 50 53 dns.default.svc.cluster.local.', 'SRV 0 50 9153 dns.default.svc.cluster.local.'],
+    ],
     ['7.0.96.10.in-addr.arpa', 'PTR', ['PTR web.default.svc.cluster.local.']],
     ['inside.default.svc.cluster.local', 'A', ['CNAME web.default.svc.cluster.local', 'A 10.96.0.7']],
     ['inside.default.svc.cluster.local', 'CNAME', ['CNAME web.default.svc.cluster.local']],
@@ -72,4 +87,12 @@ describe('answers for the names of a cluster', () => {
 
 it('stops following a cycle of ExternalName Services', () => {
   expect(new Set(dataOf(ask('loop.default.svc.cluster.local')))).toEqual(new Set(['CNAME loop.default.svc.cluster.local']));
+});
+
+it.each([
+  ['an unready pod of a headless Service', '10-244-1-4.headless.default.svc.cluster.local', names],
+  ['a headless Service without endpoints', 'headless.default.svc.cluster.local', { ...names, slices: () => [] }],
+  ['a pod in an unknown namespace', '10-244-1-2.nowhere.pod.cluster.local', names],
+])('has no name for %s', (_title, name, known) => {
+  expect(answerFor(known, { id: 1, name, type: 'A' })).toMatchObject({ rcode: 'NXDOMAIN', answers: [] });
 });
