@@ -50,6 +50,12 @@ describe('counting', () => {
     });
   });
 
+  it("doesn't count a matching pod in another namespace", async () => {
+    const bench = new Bench(disruptionController, [budgetOf(), podOf('a'), podOf('b', 'Ready', { namespace: 'other' })]);
+    await bench.sync();
+    expect(statusOf(bench)).toMatchObject({ currentHealthy: 1, disruptionsAllowed: 0 });
+  });
+
   it("counts an evicted pod as healthy again if it isn't deleted within two minutes", async () => {
     const bench = new Bench(disruptionController, [budgetOf({ minAvailable: 0 }, { disruptedPods: { a: ago(100) } }), podOf('a')]);
     expect((await bench.sync()).requeueAfterMs).toBe(20_001);

@@ -87,3 +87,8 @@ test('records a failed update', async () => {
   const bench = await new Bench([webService(), objectOf('Endpoints', 'web')]).failOnce('update', 'Forbidden').start(endpointsController);
   expect(bench.events).toEqual(['Warning FailedToUpdateEndpoint web: Failed to update endpoint default/web: Forbidden']);
 });
+
+test('leaves out a matching pod in another namespace', async () => {
+  const bench = await run(endpointsController, [webService(), backend(1), backend(2, {}, 'True', { namespace: 'other' })]);
+  expect(subsetsOf(bench)).toEqual([{ addresses: [address(1)], ports }]);
+});

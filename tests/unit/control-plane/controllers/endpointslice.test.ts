@@ -119,6 +119,25 @@ describe('the controller', () => {
     expect(endpointsOf(await run(endpointSliceController, [webService(spec), object]))).toMatchObject([{ conditions }]);
   });
 
+  it("lists every port, and only the pods in the Service's namespace", async () => {
+    const ports = [
+      { name: 'http', port: 80, targetPort: 8080 },
+      { name: 'dns', port: 53, protocol: 'UDP' },
+    ];
+    const inShop = { namespace: 'shop' };
+    const bench = await run(endpointSliceController, [webService({ ports }, inShop), backend(1), backend(2, {}, 'True', inShop)]);
+    expect(slicesOf(bench)).toMatchObject([
+      {
+        metadata: inShop,
+        ports: [
+          { name: 'http', port: 8080, protocol: 'TCP' },
+          { name: 'dns', port: 53, protocol: 'UDP' },
+        ],
+        endpoints: [{ addresses: ['10.244.0.2'], targetRef: inShop }],
+      },
+    ]);
+  });
+
   it('omits the hostname of a pod in another subdomain', async () => {
     const bench = await run(endpointSliceController, [webService(), backend(1, { hostname: 'first', subdomain: 'other' })]);
     expect(endpointsOf(bench).map(({ hostname }) => hostname)).toEqual([undefined]);

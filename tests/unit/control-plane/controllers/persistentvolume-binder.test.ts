@@ -82,6 +82,14 @@ describe('binding', () => {
     expect([phasesOf(bench)[0], [...new Set(bench.events)]]).toEqual([phase, [`Warning ${event}`]]);
   });
 
+  test('binds a claim to the smallest volume that is large enough', async () => {
+    const volumes = ['5Gi', '500Mi', '2Gi', '10Gi'].map((storage, at) =>
+      objectOf('PersistentVolume', `pv-${at}`, { spec: { capacity: { storage } }, status: { phase: 'Available' } }),
+    );
+    const bench = await run(binder, [...volumes, claim()]);
+    expect(bench.get(CLAIM)).toMatchObject({ spec: { volumeName: 'pv-2' }, status: { capacity: { storage: '2Gi' } } });
+  });
+
   test('marks a claim Lost once when its volume is deleted, and binds it again to a new one of any size', async () => {
     const bench = await run(binder, [boundClaim(), boundVolume()]);
     await bench.remove(VOLUME);

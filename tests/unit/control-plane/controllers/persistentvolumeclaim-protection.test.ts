@@ -12,6 +12,11 @@ const terminating = (deletionGracePeriodSeconds: number) => ({ metadata: { delet
 
 test.each([
   ['a running pod', true, pod(named)],
+  [
+    'a pod with a second volume',
+    true,
+    objectOf('Pod', 'web', { spec: { nodeName: 'a', volumes: [{ name: 'tmp', emptyDir: {} }, named] } }),
+  ],
   ['a finished pod', true, pod(named, { phase: 'Succeeded' })],
   ['a pod that has shut down', true, pod(named, terminating(0))],
   ['an unscheduled pod', false, pod(named, { nodeName: '', phase: 'Pending' })],

@@ -91,3 +91,14 @@ describe('the controller', () => {
     expect(await reactionTo(reason, 'patch', taintEvictionController, new Bench([node('NoExecute'), web()]))).toBe(expected);
   });
 });
+
+it.each([
+  [{ a: 60, b: 20 }, 20_000],
+  [{ a: 20, b: 60 }, 20_000],
+  [{ a: undefined, b: 60 }, 60_000],
+  [{ a: 60 }, 0],
+])('under two taints, a pod that tolerates them for %j seconds stays %i ms', (seconds, expected) => {
+  const tolerations = Object.entries(seconds).map(([key, tolerationSeconds]) => ({ key, operator: 'Exists', tolerationSeconds }));
+  const taints = ['a', 'b'].map((key) => ({ key, effect: 'NoExecute' as const }));
+  expect(tolerationMs(pod('p', { tolerations }), taints)).toBe(expected);
+});

@@ -45,6 +45,22 @@ it.each([
   [{ from: [{ namespaceSelector: { matchLabels: { name: 'team' } } }] }, [block('10.3.0.2/32')]],
   [{ from: [{ namespaceSelector: {}, podSelector: DB }] }, [block('10.2.0.2/32'), block('10.3.0.2/32')]],
   [{ from: [{ ipBlock: { cidr: '10.0.0.0/8', except: ['10.2.0.0/16'] } }] }, [block('10.0.0.0/8', '10.2.0.0/16')]],
+  [{ from: [{ namespaceSelector: { matchLabels: { name: 'team' } } }, { podSelector: DB }] }, [block('10.3.0.2/32'), block('10.2.0.2/32')]],
+  [{ from: [{ namespaceSelector: { matchLabels: { name: 'team' } }, podSelector: { matchLabels: { app: 'web' } } }] }, []],
+  [{ from: [{ podSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['db'] }] } }] }, [block('10.1.0.2/32')]],
+  [{ from: [{ podSelector: DB }], ports: [{ port: 'http' }] }, [{ ...block('10.2.0.2/32'), ...tcp(80) }]],
+  [{ from: [{ ipBlock: { cidr: '10.0.0.0/8' } }], ports: [{ port: 443 }] }, [{ ...block('10.0.0.0/8'), ...tcp(443) }]],
+  [
+    { ports: [{ port: 80 }, { port: 53, protocol: 'UDP' }] },
+    [
+      {
+        ports: [
+          { protocol: 'TCP', from: 80, to: 80 },
+          { protocol: 'UDP', from: 53, to: 53 },
+        ],
+      },
+    ],
+  ],
   [{ ports: [{ protocol: 'TCP' }] }, [tcp(0, 65_535)]],
   [{ ports: [{ port: 5, endPort: 9 }] }, [tcp(5, 9)]],
   [{ ports: [{ port: 'http' }] }, [tcp(80)]],
@@ -65,4 +81,21 @@ it.each([
   ],
 ])('the egress rule %j looks up named ports in each destination', (rule, allowed) => {
   expect(plan(policy({ policyTypes: ['Egress'], egress: [rule] }))?.get('10.1.0.2')?.egress?.allowed).toEqual(allowed);
+});
+
+it("applies every rule of both directions, with the pods of the policy's own namespace", () => {
+  const spec = {
+    policyTypes: ['Ingress', 'Egress'],
+    ingress: [{ from: [{ podSelector: DB }] }, { ports: [{ port: 1 }] }],
+    egress: [{ ports: [{ port: 2 }] }, { to: [{ podSelector: DB }] }],
+  };
+  const inputs = {
+    policies: [policy(spec, 'p', 'team')],
+    pods: [...pods, podAt('10.1.0.3', 'web', { nodeName: 'here' }, 'team')],
+    namespaces,
+  };
+  expect(planTrafficPolicies(inputs as unknown as PolicyInputs, 'here')?.pods.get('10.1.0.3')).toEqual({
+    ingress: { names: ['team/p'], allowed: [block('10.3.0.2/32'), tcp(1)] },
+    egress: { names: ['team/p'], allowed: [tcp(2), block('10.3.0.2/32')] },
+  });
 });

@@ -153,3 +153,34 @@ it("passes the proxy's settings on to the kernel", () => {
     { mode: 'ipvs', scheduler: 'sh', podCidr: '10.244.0.0/16', masquerades: true, isLocal: true, withoutBackends: 'reject' },
   ]);
 });
+
+it('gives each port of a Service its own protocol, node port and target port', () => {
+  const ports = [
+    { name: 'http', port: 80, nodePort: 30080 },
+    { name: 'dns', port: 53, nodePort: 30053, protocol: 'UDP' },
+  ];
+  const targets = [
+    { name: 'dns', port: 5353, protocol: 'UDP' },
+    { name: 'http', port: 8080 },
+  ];
+  const rules = plan(serviceOf({ type: 'NodePort', ports }), [{ ...both[0], ports: targets } as EndpointSlice]);
+  expect(rules.map(({ protocol, address, port, backends }) => `${protocol} ${address}:${port} ${backends[0]?.port}`)).toEqual([
+    'TCP 10.96.0.7:80 8080',
+    'TCP node:30080 8080',
+    'UDP 10.96.0.7:53 5353',
+    'UDP node:30053 5353',
+  ]);
+});
+
+it("uses a Service's own affinity timeout", () => {
+  const service = serviceOf({ sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } } });
+  expect(plan(service, both)[0]?.affinityMs).toBe(60_000);
+});
+
+it.each([
+  ['internalTrafficPolicy', [1, 2]],
+  ['externalTrafficPolicy', [2, 1]],
+])('with the %s Local, the cluster IP and the node port have %j backends', (policy, counts) => {
+  const service = serviceOf({ type: 'NodePort', ports: [{ name: 'http', port: 80, nodePort: 30080 }], [policy]: 'Local' });
+  expect(plan(service, both).map(({ backends }) => backends.length)).toEqual(counts);
+});

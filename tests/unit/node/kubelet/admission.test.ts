@@ -108,3 +108,9 @@ describe('the admission of several pods', () => {
     expect([admit(tuned), admit(b)]).toEqual(['SysctlForbidden', 'Evicted']);
   });
 });
+
+it('adds up the requests of all other pods', () => {
+  expect(admissionProblem(asking('2'), [asking('1'), asking('1500m')], room, 110)?.message).toBe(
+    "Node didn't have enough resource: cpu, requested: 2000, used: 2500, capacity: 4000",
+  );
+});

@@ -48,6 +48,7 @@ describe('the sandbox', () => {
       {},
       [['10.0.0.1'], ['lan', 'home', 'x'], ['edns0', 'rotate']],
     ],
+    [{ dnsConfig: { nameservers: ['10.0.0.2'] } }, {}, [['10.96.0.10', '10.0.0.2'], ...CLUSTER_DNS.slice(1)]],
     [{ dnsConfig: { options: [{ name: 'ndots', value: '2' }] } }, {}, [...CLUSTER_DNS.slice(0, 2), ['ndots:2']]],
   ])('with %j on a kubelet with %j has its DNS settings', (spec, settings, expected) => {
     const { dnsServers, dnsSearches, dnsOptions } = sandbox(podOf(spec), settings);
@@ -168,6 +169,26 @@ describe('a container', () => {
     });
   });
 
+  it('gets its working directory, its resources and its own path for the termination message', async () => {
+    const resources = { requests: { cpu: '100m', memory: '1Ki' }, limits: { cpu: '500m', memory: '2Ki' } };
+    expect(await configure(podWith({ workingDir: '/srv', terminationMessagePath: '/tmp/why', resources }))).toMatchObject({
+      workingDir: '/srv',
+      cpuRequestMillis: 100,
+      cpuLimitMillis: 500,
+      memoryLimitBytes: 2_048,
+      mounts: [{ containerPath: '/tmp/why' }, { containerPath: '/etc/hosts' }],
+    });
+  });
+
+  it('mounts two keys of one ConfigMap as two files', async () => {
+    const bench = createPodBench();
+    writeFiles(bench.files, { '/volumes/v/a': 'one', '/volumes/v/b': 'two' });
+    const volumeMounts = ['a', 'b'].map((subPath) => ({ name: 'v', mountPath: `/etc/${subPath}`, subPath }));
+    const { mounts } = await configure(podWith({ volumeMounts }, { volumes: [{ name: 'v', configMap: {} }] }), bench);
+    const files = mounts.slice(0, 2).map(({ containerPath, hostPath }) => `${containerPath} ${bench.files.readText(hostPath)}`);
+    expect(files).toEqual(['/etc/a one', '/etc/b two']);
+  });
+
   it("joins its target's processes if it's ephemeral", async () => {
     const bench = createPodBench();
     Object.assign(bench.runtime, { sandboxes: [sandboxOf()], containers: [running('db')] });
@@ -244,8 +265,11 @@ describe('a container', () => {
   describe('has an /etc/hosts', () => {
     const MANAGED =
       '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
-    const hostAliases = [{ ip: '10.0.0.9', hostnames: ['a', 'b'] }];
-    const ALIASES = '\n# Entries added by HostAliases.\n10.0.0.9\ta\tb\n';
+    const hostAliases = [
+      { ip: '10.0.0.9', hostnames: ['a', 'b'] },
+      { ip: '10.0.0.8', hostnames: ['c'] },
+    ];
+    const ALIASES = '\n# Entries added by HostAliases.\n10.0.0.9\ta\tb\n10.0.0.8\tc\n';
 
     it.each<[object, string]>([
       [{}, `${MANAGED}10.244.1.2\tweb\n`],

@@ -221,3 +221,33 @@ it('a resourceFieldRef reads the container that it names, and otherwise its own'
   expect([await cpuOf('app'), await cpuOf('')]).toEqual(['100', '5']);
   await expect(cpuOf('other')).rejects.toThrow('container other not found');
 });
+
+describe('several ConfigMaps and Secrets', () => {
+  const reader: ApiReader = {
+    ...api,
+    configMap: async (namespace, name) => ({
+      ...(await api.configMap(namespace, name)),
+      data: { FROM: `${namespace}/${name}`, [name]: 'yes' },
+    }),
+    secret: async (namespace, name) => ({ ...(await api.secret(namespace, name)), data: { FROM: btoa(`${namespace}/${name}`) } }),
+  };
+  const from = (name: string, optional = false) => ({ configMapRef: { name, optional } });
+  const keyOf = (key: string, optional = false) => ({
+    name: key.toUpperCase(),
+    valueFrom: { configMapKeyRef: { name: 'a', key, optional } },
+  });
+
+  it.each<[string, Partial<Container>, object]>([
+    ['are merged, and the last one wins', { envFrom: [from('a'), from('b')] }, { FROM: 'shop/b', a: 'yes', b: 'yes' }],
+    [
+      'have their own prefixes',
+      { envFrom: [{ prefix: 'DB_', secretRef: { name: 'db' } }, from('a')] },
+      { DB_FROM: 'shop/db', FROM: 'shop/a', a: 'yes' },
+    ],
+    ['are still read after an optional one that is missing', { envFrom: [from('missing', true), from('a')] }, { FROM: 'shop/a', a: 'yes' }],
+    ['give single keys new names, and skip an optional key', { env: [keyOf('absent', true), keyOf('a')] }, { A: 'yes' }],
+  ])('%s', async (_title, container, expected) => {
+    const inShop = { ...pod, metadata: { name: 'web', namespace: 'shop' } };
+    expect(await makeEnvironment(inShop, { name: 'c', ...container }, reader, facts, () => undefined)).toStrictEqual(expected);
+  });
+});

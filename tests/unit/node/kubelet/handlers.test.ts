@@ -243,3 +243,16 @@ it("passes on an error of an exec action that doesn't come from the runtime", as
   await expect(runProbe(context, { exec: {} }, CONTAINER, 'app-0', POD_IP, new Map())).rejects.toThrow('a bug');
   await expect(runPostStart(context, { exec: {} })).rejects.toThrow('a bug');
 });
+
+it('an HTTP probe waits for as long as its timeoutSeconds', async () => {
+  const { probe } = await withServers();
+  const passesAfter = async (ms: number) => (await probe({ httpGet: { port: 80, path: `/200?after=${ms}` }, timeoutSeconds: 3 })).ok;
+  expect([await passesAfter(2_900), await passesAfter(3_100)]).toEqual([true, false]);
+});
+
+it('an exec probe gives the runtime its timeoutSeconds', async () => {
+  const { context, cri } = createPodBench();
+  cri.execSync = async (_id, _command, seconds) => ({ exitCode: 0, stdout: `${seconds}s`, stderr: '' });
+  const result = await runProbe(context, { exec: { command: ['true'] }, timeoutSeconds: 5 }, CONTAINER, 'app-0', POD_IP, new Map());
+  expect(result.output).toBe('5s');
+});

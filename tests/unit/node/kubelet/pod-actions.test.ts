@@ -227,3 +227,9 @@ it.each([
   const { steps } = planPod(podOf({ ephemeralContainers: [containerOf('debug')] }), known, { probes: noProbes, resized: [] });
   expect(steps.flatMap(({ container, starts }) => (starts ? container.name : []))).toEqual(expected);
 });
+
+it('restarts only the container that fails its liveness probe', () => {
+  const given = podOf({ containers: [containerOf('app'), containerOf('db')] });
+  const probes = { ...noProbes, liveness: (id: string) => id !== 'db-0' };
+  expect(summary(given, runtimeOf([running('app'), running('db')]), probes)).toBe('kill db, start db');
+});

@@ -121,6 +121,11 @@ describe("a container's status", () => {
     expect(statusOf(podOf(spec), [instance]).initContainerStatuses![0]!.ready).toBe(isReady);
   });
 
+  it('has the latest of several earlier instances as its last state', () => {
+    const status = appOf(podOf(), [running('app', { attempt: 2 }), exited('app', 137, { attempt: 1 }), exited('app', 1)]);
+    expect([status.restartCount, status.lastState?.terminated?.exitCode]).toEqual([2, 137]);
+  });
+
   it('is neither ready nor started for an ephemeral container', () => {
     const [status] = statusOf(podOf({ ephemeralContainers: [containerOf('debug')] }), [running('debug')]).ephemeralContainerStatuses!;
     expect([status!.state, status!.ready, status!.started]).toEqual([RUNNING, false, undefined]);
@@ -166,6 +171,7 @@ describe('the phase', () => {
     ],
     ['Running', 'a rule restarts the container', { containers: [containerOf('app', retriedOn42)] }, [exited('app', 42)]],
     ['Running', 'a sidecar outlives the app', { ...NEVER, ...SIDECAR }, [exited('app', 0), running('init')]],
+    ['Running', 'one container has failed and another runs', { ...NEVER, ...TWO }, [exited('app', 1), running('db')]],
     ['Succeeded', 'the container has completed', ON_FAILURE, [exited('app', 0)]],
     ['Succeeded', 'only a sidecar has failed', { ...NEVER, ...SIDECAR }, [exited('app', 0), exited('init', 137)]],
     ['Failed', 'one container has failed', { ...NEVER, ...TWO }, [exited('app', 0), exited('db', 1)]],
@@ -184,6 +190,7 @@ describe('the phase', () => {
 
   it.each<[string, object, Instances, string, string]>([
     ['has completed', {}, [exited('app', 0)], 'Completed', 'Succeeded'],
+    ['has completed, while another was killed,', TWO, [exited('app', 0), exited('db', 137)], 'Completed', 'Failed'],
     ['was killed', {}, [exited('app', 137)], 'Error', 'Failed'],
     ['never ran', INIT, [exited('init', 0)], 'ContainerStatusUnknown', 'Failed'],
     ['never ran beside its sidecar', SIDECAR, [exited('init', 137)], 'ContainerStatusUnknown', 'Failed'],
@@ -206,6 +213,22 @@ describe('the conditions', () => {
   it.each<[string, object, Instances, Partial<StatusInput>, string, string]>([
     ['is ready', INIT, [running('app'), exited('init', 0)], {}, 'True', 'True'],
     ['fails its readiness probes', TWO, [running('app'), running('db')], { isReady: () => false }, 'True', unready('app db')],
+    [
+      'has one unready container of two',
+      TWO,
+      [running('app'), running('db')],
+      { isReady: ({ name }) => name === 'app' },
+      'True',
+      unready('db'),
+    ],
+    [
+      'runs the second of two init containers',
+      { initContainers: [containerOf('first'), containerOf('init')] },
+      [running('init'), exited('first', 0)],
+      {},
+      INCOMPLETE,
+      unready('app'),
+    ],
     ['is initializing', INIT, [running('init')], {}, INCOMPLETE, unready('app')],
     ['has been initialized', INIT, [exited('init', 0)], {}, 'True', unready('app')],
     ["has a sidecar that hasn't started", SIDECAR, [running('init')], { isStarted: () => false }, INCOMPLETE, unready('app')],

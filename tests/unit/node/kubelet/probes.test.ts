@@ -278,3 +278,12 @@ it("records an HTTP probe's warning, and closes its connection at the end", asyn
   await simulation.run(1_000);
   expect(machine.connections()).toEqual([]);
 });
+
+it("probes each of a pod's running containers, and keeps their results apart", async () => {
+  const containers = ['waiting', 'app', 'db'].map((name) => containerOf(name, { readinessProbe: probe(name) }));
+  const { start, clock, broken, probes, runs } = setUp(podOf({ containers }));
+  broken.add('app');
+  start(runtimeOf([running('app'), running('db')]));
+  await clock.advance(0);
+  expect([runs, probes.readiness('app-0'), probes.readiness('db-0')]).toEqual([['app 0', 'db 0'], false, true]);
+});

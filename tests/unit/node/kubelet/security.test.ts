@@ -40,6 +40,12 @@ describe('the security context of a container', () => {
         pidMode: 'CONTAINER',
       },
     ],
+    [
+      "prefers its own group and profiles to the pod's",
+      pod({ runAsGroup: 2, seccompProfile: { type: 'RuntimeDefault' }, appArmorProfile: { type: 'RuntimeDefault' } }),
+      container({ runAsGroup: 5, seccompProfile: { type: 'Unconfined' }, appArmorProfile: { type: 'Unconfined' } }),
+      { runAsGroup: 5, seccomp: { profileType: 'Unconfined' }, apparmor: { profileType: 'Unconfined' }, pidMode: 'CONTAINER' },
+    ],
     ['shares the processes of its pod', pod({}, { shareProcessNamespace: true }), container(), { pidMode: 'POD' }],
     ['or of the machine', pod({}, { hostPID: true }), container(), { pidMode: 'NODE' }],
   ])('%s', (_what, given, own, expected) => {

@@ -100,3 +100,23 @@ it.each([
 ])('checks %s', async (_, write, refusal) => {
   expect((await runPlugin(limitRanger, write, range({ type: 'PersistentVolumeClaim', max: { storage: '1Gi' } }))).refusal).toBe(refusal);
 });
+
+describe('a pod with several containers', () => {
+  const limited = (memory: string) => ({ resources: { requests: { memory: '100Mi' }, limits: { memory } } });
+  const max = { type: 'Container', max: { cpu: '1', memory: '1Gi' }, default: { cpu: '1' } };
+  const TOO_LARGE = 'maximum memory usage per Container is 1Gi, but limit is 2Gi';
+
+  it.each([
+    ['its second container', { containers: [limited('1Gi'), limited('2Gi')] }, max, TOO_LARGE],
+    ['its init container', { containers: [limited('1Gi')], initContainers: [limited('2Gi')] }, max, TOO_LARGE],
+    [
+      'the sum of its requests',
+      { containers: [limited('1Gi'), limited('1Gi')] },
+      { type: 'Pod', min: { memory: '300Mi' } },
+      'minimum memory usage per Pod is 300Mi, but request is 200Mi',
+    ],
+  ])('is refused for %s, also by a second LimitRange', async (_, spec, item, refusal) => {
+    const ranges = [make('LimitRange', 'empty', { spec: { limits: [] } }), ...range(item)];
+    expect((await runPlugin(limitRanger, { object: pod(spec) }, ranges)).refusal).toBe(refusal);
+  });
+});

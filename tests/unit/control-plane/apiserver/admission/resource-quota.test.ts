@@ -130,3 +130,21 @@ it('refuses a dry run that exceeds a quota, but never counts Events', async () =
   );
   expect((await runPlugin(resourceQuotaAdmission, { object: make('Event', 'a') }, stored)).refusal).toBeUndefined();
 });
+
+it.each([
+  ['500m', '512Mi', undefined],
+  ['501m', '512Mi', 'exceeded quota: compute, requested: requests.cpu=501m, used: requests.cpu=1500m, limited: requests.cpu=2'],
+  [
+    '1',
+    '1Gi',
+    'exceeded quota: compute, requested: limits.memory=1Gi,requests.cpu=1, used: limits.memory=512Mi,requests.cpu=1500m, limited: limits.memory=1Gi,requests.cpu=2',
+  ],
+])('checks a request of %s and a limit of %s against every quota, and names only what is exceeded', async (cpu, memory, refusal) => {
+  const quota = (name: string, hard: object, used: object) => make('ResourceQuota', name, { spec: { hard }, status: { hard, used } });
+  const quotas = [
+    quota('all-pods', { pods: '2' }, { pods: '1' }),
+    quota('compute', { 'requests.cpu': '2', 'limits.memory': '1Gi' }, { 'requests.cpu': '1500m', 'limits.memory': '512Mi' }),
+  ];
+  const object = pod({ containers: [{ name: 'app', resources: { requests: { cpu }, limits: { memory } } }] });
+  expect((await runPlugin(resourceQuotaAdmission, { object }, quotas)).refusal).toBe(refusal);
+});

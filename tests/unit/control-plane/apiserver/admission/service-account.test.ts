@@ -100,3 +100,15 @@ it.each([
   await lab.clock.advance(100);
   expect(await outcome).toBe(result);
 });
+
+it("takes the settings of the account that a pod names, from the pod's namespace", async () => {
+  const imagePullSecrets = [{ name: 'first' }, { name: 'second' }];
+  const accounts = [
+    make('ServiceAccount', 'robot'),
+    make('ServiceAccount', { name: 'default', namespace: 'shop' }),
+    make('ServiceAccount', { name: 'robot', namespace: 'shop' }, { automountServiceAccountToken: false, imagePullSecrets }),
+  ];
+  const write = { object: pod({ serviceAccountName: 'robot' }, { namespace: 'shop' }) };
+  const { spec } = (await runPlugin(serviceAccountAdmission, write, accounts)).object as Pod;
+  expect([spec?.serviceAccount, spec?.imagePullSecrets, spec?.volumes]).toEqual(['robot', imagePullSecrets, undefined]);
+});

@@ -113,3 +113,10 @@ it('a schedule follows its time zone, including daylight saving time', () => {
   expect(next('Australia/Sydney', '2026-01-10T00:00:00Z')).toBe('2026-01-10T15:30');
   expect(timeZoneNamed('Europe/Atlantis')).toBeUndefined();
 });
+
+it("a Job gets its CronJob's namespace, and the template's annotations and spec", () => {
+  const spec = { backoffLimit: 1, activeDeadlineSeconds: 20, template: {} };
+  const cronJob = cronJobOf({ jobTemplate: { metadata: { annotations: { team: 'shop' } }, spec } });
+  cronJob.metadata.namespace = 'shop';
+  expect(jobOf(cronJob, 0)).toMatchObject({ metadata: { namespace: 'shop', annotations: { team: 'shop' } }, spec });
+});

@@ -122,6 +122,8 @@ describe('pruning Jobs', () => {
 
   it.each([
     [{}, ['complete-4', 'failed-2']],
+    [{ successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 2 }, ['complete-4', 'complete-3', 'complete-2']],
+    [{ successfulJobsHistoryLimit: 0, failedJobsHistoryLimit: 2 }, ['complete-4', 'complete-3', 'complete-2', 'complete-1']],
     [{ successfulJobsHistoryLimit: 5, failedJobsHistoryLimit: 0 }, ['failed-2', 'failed-1']],
   ])('with %j, deletes %j', async (limits, names) => {
     const bench = new Bench(cronjobController, [cronJobOf({ suspend: true, ...limits }), ...jobs]);

@@ -13,6 +13,7 @@ import { daemonOf, daemonSetOf, HASH, nodeOf, rolling } from './fixtures.ts';
 
 const withPodSpec = (spec: object) => daemonSetOf({ template: templateOf('agent', spec) });
 const standard = (name: string, effect = 'NoSchedule') => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect });
+const justReady = { status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: ago(1) }] } };
 const young = { creationTimestamp: ago(1) };
 
 describe('a daemon pod', () => {
@@ -116,6 +117,8 @@ it.each<[string, object, Pod[], string[]]>([
   ['no pod while a node has none', {}, [], []],
   ['no pod while one is terminating', {}, [daemonOf('c-old', 'Ready', terminating)], []],
   ["no pod while a new one isn't ready", {}, [daemonOf('c-new', 'Running')], []],
+  ['no old pod while a new one waits for minReadySeconds', { minReadySeconds: 5 }, [daemonOf('c-new', 'Ready', justReady)], []],
+  ['the next pod once a new one is available', { minReadySeconds: 1 }, [daemonOf('c-new', 'Ready', justReady)], ['a-old']],
   ['no pod under OnDelete', { updateStrategy: { type: 'OnDelete' } }, [daemonOf('c-old')], []],
 ])('a rolling update deletes %s', (_title, spec, ofThirdNode, expected) => {
   const nodes = [nodeOf('a'), nodeOf('b'), nodeOf('c'), nodeOf('tainted', 'NoSchedule')];

@@ -28,3 +28,10 @@ it.each([
   const plan = planSurge(daemonSetOf(rolling({ maxSurge: 1 })), nodes, pods, HASH, NOW);
   expect([plan.create, namesOf(plan.remove)]).toEqual([create, remove]);
 });
+
+it('keeps the old pod until the new one has been ready for minReadySeconds', () => {
+  const daemonset = daemonSetOf({ ...rolling({ maxSurge: 1 }), minReadySeconds: 30 });
+  const removedAt = (nowMs: number) =>
+    namesOf(planSurge(daemonset, [nodeOf('a')], [daemonOf('a-old'), daemonOf('a-new')], HASH, nowMs).remove);
+  expect([removedAt(NOW + 19_000), removedAt(NOW + 20_000)]).toEqual([[], ['a-old']]);
+});

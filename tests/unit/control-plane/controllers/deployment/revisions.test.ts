@@ -59,3 +59,17 @@ it("builds a ReplicaSet with the template's hash and the Deployment's own annota
     },
   });
 });
+
+it("gives the current ReplicaSet a changed change-cause, and keeps the ReplicaSet's other annotations", () => {
+  const CAUSE = 'kubernetes.io/change-cause';
+  const deployment = deploymentOf({}, {}, { annotations: { [CAUSE]: 'new' } });
+  const current = replicaSetOf(2, 0, 0, { annotations: { [REVISION]: '2', [CAUSE]: 'old', note: 'kept' } });
+  expect(newReplicaSetAnnotations(deployment, current, 2)).toEqual({ [REVISION]: '2', [CAUSE]: 'new', note: 'kept' });
+});
+
+it("passes the selector's expressions and the template's annotations on to a ReplicaSet", () => {
+  const selector = { matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] };
+  const metadata = { labels: { app: 'web' }, annotations: { 'kubectl.kubernetes.io/restartedAt': ago(0) } };
+  const deployment = deploymentOf({ selector, template: { ...templateOf(), metadata } });
+  expect(newReplicaSet(deployment, 1, 1).spec).toMatchObject({ selector, template: { metadata } });
+});

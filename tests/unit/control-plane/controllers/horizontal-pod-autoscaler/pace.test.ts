@@ -98,3 +98,13 @@ describe('the pace of an autoscaler', () => {
     expect([memory.recommendations.length, memory.changes.length]).toEqual([2, 1]);
   });
 });
+
+it.each([
+  ['up', 9, 9],
+  ['down', 2, 5],
+])('scaling %s follows only the stabilization window of that direction', (_direction, wanted, expected) => {
+  const policies = [{ type: 'Pods', value: 10, periodSeconds: 60 }];
+  const behavior = { scaleUp: { policies, stabilizationWindowSeconds: 10 }, scaleDown: { policies, stabilizationWindowSeconds: 60 } };
+  const history = { recommendations: [{ atMs: NOW - 30_000, replicas: 5 }], changes: [] };
+  expect(pace({ maxReplicas: 20, behavior } as never, 5, wanted, history, NOW).replicas).toBe(expected);
+});

@@ -48,6 +48,14 @@ describe('replicas for a resource metric', () => {
     expect(propose([a, b], usage, 'averageValue' in target ? target : undefined)).toEqual({ replicas, current });
   });
 
+  it('compare the total usage with the total requests if the pods differ in size', () => {
+    const large = { ...b, spec: { containers: [{ name: 'c', resources: { requests: { cpu: '600m' } } }] } };
+    expect(propose([a, large], { a: '400m', b: '200m' })).toEqual({
+      replicas: 3,
+      current: { averageUtilization: 75, averageValue: '300m' },
+    });
+  });
+
   it('change less if a pod has no metrics', () => {
     expect(propose([a, b], { a: '300m' }).replicas).toBe(3);
     expect(propose([a, b], { a: '20m' }).replicas).toBe(2);

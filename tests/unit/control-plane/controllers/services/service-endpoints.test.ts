@@ -58,3 +58,22 @@ test('only a headless Service passes on the headless label', () => {
   expect(inheritedLabels(webService({ clusterIP: 'None' }))).toEqual(headless);
   expect(inheritedLabels(webService({}, { labels: { ...headless, team: 'shop' } }))).toEqual({ team: 'shop' });
 });
+
+test('resolves each port of a Service, and leaves out only the one that the pod lacks', () => {
+  const ports = [
+    { name: 'web', port: 80, targetPort: 'http' },
+    { name: 'admin', port: 81, targetPort: 'missing' },
+    { name: 'dns', port: 5353, targetPort: 53, protocol: 'UDP' },
+  ];
+  expect(resolvePorts(webService({ ports }), pod)).toEqual([
+    { name: 'web', port: 8080, protocol: 'TCP' },
+    { name: 'dns', port: 53, protocol: 'UDP' },
+  ]);
+});
+
+test('a pod needs every label of a selector, and can belong to several Services', () => {
+  const blue = backend(2, {}, 'True', { labels: { app: 'web', track: 'blue' } });
+  const narrow = webService({ selector: { app: 'web', track: 'blue' } }, { name: 'blue' });
+  expect(podsOf(narrow, [pod, blue])).toEqual([blue]);
+  expect(servicesSelecting([webService(), narrow], blue)).toEqual(['default/web', 'default/blue']);
+});

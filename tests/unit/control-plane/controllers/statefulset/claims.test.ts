@@ -75,3 +75,9 @@ describe('persistentVolumeClaimRetentionPolicy', () => {
     expect((await bench.sync()).writes).toEqual([STATUS]);
   });
 });
+
+it('creates the second claim of a pod whose first claim exists', async () => {
+  const volumeClaimTemplates = ['data', 'logs'].map((name) => ({ metadata: { name } }));
+  const { writes } = await start({ volumeClaimTemplates }, claimOf()).sync();
+  expect(writes).toEqual(['create PersistentVolumeClaim logs-web-0', 'create Pod web-0', STATUS]);
+});

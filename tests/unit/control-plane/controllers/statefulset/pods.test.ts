@@ -52,3 +52,19 @@ it("names a claim after its template and pod, and gives it the selector's labels
     },
   ]);
 });
+
+it("gives a pod a claim for each template, with that template's labels and spec", () => {
+  const volumeClaimTemplates = [
+    { metadata: { name: 'data' }, spec: { storageClassName: 'fast' } },
+    { metadata: { name: 'logs', labels: { backup: 'no' } }, spec: { storageClassName: 'slow' } },
+  ];
+  const set = setOf({ volumeClaimTemplates }, { namespace: 'shop' });
+  expect(claimsOf(set, 'web-2')).toMatchObject([
+    { metadata: { name: 'data-web-2', namespace: 'shop' }, spec: { storageClassName: 'fast' } },
+    { metadata: { name: 'logs-web-2', labels: { app: 'web', backup: 'no' } }, spec: { storageClassName: 'slow' } },
+  ]);
+  expect(podOf(set, 2, templateOf(), 'revision').spec?.volumes).toEqual([
+    { name: 'data', persistentVolumeClaim: { claimName: 'data-web-2' } },
+    { name: 'logs', persistentVolumeClaim: { claimName: 'logs-web-2' } },
+  ]);
+});

@@ -83,3 +83,10 @@ it('tolerates pods that are already gone, but no other error', async () => {
   });
   await expect(preempt(full('high', 10), nodes, [], new Error('forbidden'))).rejects.toThrow('forbidden');
 });
+
+it('deletes as many pods as it takes, and no more', async () => {
+  const running = [3, 1, 2].map((priority) => pod({ ...requests('600m'), priority }, { name: `priority-${priority}` }));
+  const { calls } = await preempt(pod({ ...requests('1'), priority: 10 }), [info(nodeOf('a'), ...running)]);
+  const deleted = (calls as string[][]).filter(([verb]) => verb === 'delete').map(([, name]) => name);
+  expect(deleted.sort()).toEqual(['priority-1', 'priority-2']);
+});

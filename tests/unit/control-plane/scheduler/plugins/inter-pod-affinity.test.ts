@@ -36,6 +36,18 @@ describe('the filter', () => {
     ],
     ['keeps a pod out of the zone of the pods that it avoids', pod(away), [member()], 'c d'],
     ['keeps a pod out of the zone of the pods that avoid it', member(), [pod(away)], 'c d'],
+    [
+      'needs only one of several anti-affinity terms to keep a pod out',
+      pod(required('podAntiAffinity', { ...term, topologyKey: 'rack' }, term)),
+      [member()],
+      'c d',
+    ],
+    [
+      'keeps a pod only off the node if the term is about hosts',
+      pod(required('podAntiAffinity', { ...term, topologyKey: 'kubernetes.io/hostname' })),
+      [member()],
+      'b c d',
+    ],
     ['ignores anti-affinity that selects neither pod', pod(away), [pod(away)], 'a b c d'],
   ])('%s', (_title, given, others, expected) => expect(feasible(given, ...nodesWith(...others))).toBe(expected));
 
@@ -80,4 +92,14 @@ it.each([
   ['an unrelated pod changes', pod(away), 'Update', pod(), pod(), false],
 ])('decides whether to requeue a pod when %s', (_title, given, action, object, old, expected) => {
   expect(requeues('InterPodAffinity', given, `AssignedPod/${action}`, object, old)).toBe(expected);
+});
+
+it('weighs several preferences against each other', () => {
+  const preferences = [
+    { weight: 10, podAffinityTerm: term },
+    { weight: 40, podAffinityTerm: { ...term, labelSelector: { matchLabels: { app: 'db' } } } },
+  ];
+  const given = pod({ affinity: { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferences } } });
+  const nodes = [inZone('a', '1', member()), inZone('b', '2', pod({}, { labels: { app: 'db' } })), inZone('c', '3')];
+  expect(scoresOf(given, 'InterPodAffinity', ...nodes)).toEqual([50, 200, 0]);
 });

@@ -41,3 +41,12 @@ it("requeues a pod only when a node's labels come to match", () => {
     requeues('NodeAffinity', pod(requiring(hasDisk)), old ? 'Node/Update' : 'Node/Add', node, old);
   expect([after(ssd), after(ssd, nodeOf('a')), after(ssd, ssd), after(nodeOf('b'))]).toEqual([true, true, false, false]);
 });
+
+it('adds up the weights if a node matches several preferences', () => {
+  const preferences = [
+    { weight: 30, preference: hasDisk },
+    { weight: 20, preference: { matchFields: [named('c', 'NotIn')] } },
+  ];
+  const given = pod({ affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferences } } });
+  expect(scoresOf(given, 'NodeAffinity', ...nodes)).toEqual([200, 80, 0]);
+});

@@ -37,3 +37,7 @@ it('scores the free share of the resources that a node has', () => {
   expect(scoresOf(given, 'NodeResourcesFit', ...nodes)).toEqual([75, 25, 0]);
   expect([{ cpu: '1' }, {}].flatMap((amounts) => scoresOf(given, 'NodeResourcesFit', info(offering(amounts))))).toEqual([50, 0]);
 });
+
+it('scores the average of the free CPU and the free memory', () => {
+  expect(scoresOf(pod(requests('1500m', '1Gi')), 'NodeResourcesFit', info(nodeOf('a')))).toEqual([50]);
+});

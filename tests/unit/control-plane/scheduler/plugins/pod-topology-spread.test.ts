@@ -54,6 +54,12 @@ describe('a hard constraint', () => {
     expect(feasible(member({ topologySpreadConstraints }), inZone('a', '1', member()), info(nodeOf('b')))).toBe('a');
   });
 
+  it('applies together with a second one', () => {
+    const topologySpreadConstraints = [hard(), hard({ topologyKey: HOSTNAME })].flatMap((spec) => spec.topologySpreadConstraints);
+    const nodes = [inZone('a', '1', ...members(2)), inZone('b', '1'), inZone('c', '2', member()), inZone('d', '2')];
+    expect(feasible(member({ topologySpreadConstraints }), ...nodes)).toBe('d');
+  });
+
   it("recounts for another pod's selector", () => {
     const nodes = [inZone('a', '1', member()), inZone('b', '2')];
     const profile = profileOf(nodes);

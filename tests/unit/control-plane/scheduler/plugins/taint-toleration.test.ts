@@ -51,3 +51,16 @@ it('requeues a pod when a taint is removed or a toleration is added', () => {
   expect(nodes.map((node) => requeues('TaintToleration', pod(), 'Node/Update', node))).toEqual([true, false]);
   expect([pod(), tolerant].map((old) => requeues('TaintToleration', tolerant, 'Pod/Update', tolerant, old))).toEqual([true, false]);
 });
+
+it('prefers the nodes with fewer soft taints', () => {
+  const nodes = [[], ['a'], ['a', 'b']].map((keys, at) =>
+    info(nodeOf(`n${at}`, { taints: keys.map((key) => ({ key, effect: 'PreferNoSchedule' })) })),
+  );
+  expect(scoresOf(pod(), 'TaintToleration', ...nodes)).toEqual([300, 150, 0]);
+});
+
+it('needs a toleration for each hard taint', () => {
+  const node = info(nodeOf('a', { taints: ['first', 'second'].map((key) => ({ key, effect: 'NoSchedule' })) }));
+  const fits = (...keys: string[]) => !rejection(pod({ tolerations: keys.map((key) => ({ key, operator: 'Exists' })) }), node);
+  expect([fits('first'), fits('second'), fits('second', 'first')]).toEqual([false, false, true]);
+});

@@ -14,6 +14,8 @@ const claim = (storageClassName: string, metadata: object = {}, phase = 'Pending
 });
 const bound = { ...claim('', { annotations: { 'pv.kubernetes.io/bind-completed': 'yes' } }, 'Bound'), spec: { volumeName: 'pv' } };
 const onA = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['a'] }] };
+const onB = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['b'] }] };
+const boundToOther = { ...bound, metadata: { ...bound.metadata, name: 'd' }, spec: { volumeName: 'other' } };
 const volume = (nodeTerm?: object) => ({
   metadata: { name: 'pv' },
   spec: { storageClassName: 'local', nodeAffinity: nodeTerm && { required: { nodeSelectorTerms: [nodeTerm] } } },
@@ -70,6 +72,18 @@ describe('the filter', () => {
 
   it.each([
     ["follows a bound volume's node affinity", [bound], [volume(onA)], [undefined, CONFLICT]],
+    [
+      'allows the nodes of each term',
+      [bound],
+      [{ ...volume(), spec: { nodeAffinity: { required: { nodeSelectorTerms: [onA, onB] } } } }],
+      [undefined, undefined],
+    ],
+    [
+      'allows no node for two volumes on different nodes',
+      [bound, boundToOther],
+      [volume(onA), { ...volume(onB), metadata: { name: 'other' } }],
+      [CONFLICT, CONFLICT],
+    ],
     ['allows any node for a volume without one', [bound], [volume()], [undefined, undefined]],
     [
       'ignores matchFields',
@@ -126,4 +140,11 @@ describe('preBind', () => {
     });
     expect(await bind(plugin)).toEqual({ code: 'Error', reasons: [reason] });
   });
+});
+
+it.each([
+  ['persistentvolumeclaim "d" not found', []],
+  ['pod has unbound immediate PersistentVolumeClaims', [claim('immediate', { name: 'd' })]],
+])('reports %s although the first of two claims is bound', (reason, claims) => {
+  expect(setUp([bound, ...claims]).plugin.preFilter!(new Map(), using('c', 'd'), [])?.status?.reasons).toEqual([reason]);
 });

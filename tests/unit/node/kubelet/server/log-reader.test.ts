@@ -25,6 +25,9 @@ async function setUp(text: string | undefined, options: Partial<LogOptions>) {
 it.each<[Partial<LogOptions>, string[]]>([
   [{}, ['one\ntwo words\nthree\n']],
   [{ tailLines: 1 }, ['three\n']],
+  [{ tailLines: 3 }, ['two words\nthree\n']],
+  [{ tailLines: 99 }, ['one\ntwo words\nthree\n']],
+  [{ tailLines: 1, sinceMs: 2_000, timestamps: true }, [`${time(4)} three\n`]],
   [{ tailLines: 0 }, []],
   [{ sinceMs: 2_000 }, ['two words\nthree\n']],
   [{ limitBytes: 5 }, ['one\nt']],

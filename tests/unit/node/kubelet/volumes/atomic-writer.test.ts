@@ -46,6 +46,11 @@ describe('the files of a projection', () => {
     expect([files.readText('/v/a.txt'), files.stat('/v/a.txt')]).toMatchObject([changed.content, stat]);
   });
 
+  it('gain a link for a new key', () => {
+    writeProjection(files, '/v', new Map([...first, ['c.txt', file('three')]]), 1);
+    expect([files.readText('/v/a.txt'), files.readText('/v/c.txt')]).toEqual(['one', 'three']);
+  });
+
   it('lose a file from a subdirectory', () => {
     writeProjection(files, '/v', new Map([...first, ['deep/c.txt', file('three')]]), 1);
     writeProjection(files, '/v', first, 2);

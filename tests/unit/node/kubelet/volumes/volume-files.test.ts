@@ -45,6 +45,25 @@ it.each([
   [{ configMap: { name: 'c', optional: true, items: [{ key: 'other', path: 'x' }] } }, []],
   [{ configMap: { name: 'missing', optional: true } }, []],
   [{ secret: { secretName: 's' } }, ['key 644 secret']],
+  [{ secret: { secretName: 's', defaultMode: 0o400, items: [{ key: 'key', path: 'db/password' }] } }, ['db/password 400 secret']],
+  [{ secret: { secretName: 'missing', optional: true } }, []],
+  [
+    {
+      downwardAPI: { defaultMode: 0o440, items: [nameItem, { path: 'where', mode: 0o400, fieldRef: { fieldPath: 'metadata.namespace' } }] },
+    },
+    ['name 440 web', 'where 400 default'],
+  ],
+  [
+    {
+      projected: {
+        sources: [
+          { configMap: { name: 'c', items: [{ key: 'b', path: 'x' }] } },
+          { secret: { name: 's', items: [{ key: 'key', path: 'y' }] } },
+        ],
+      },
+    },
+    ['x 644 two', 'y 644 secret'],
+  ],
   [{ downwardAPI: { items: [nameItem] } }, ['name 644 web']],
   [
     {
