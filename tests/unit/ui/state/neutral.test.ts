@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Lesson } from '#lessons';
-import { mustStayNeutral } from '../../../../src/ui/state/neutral.ts';
+import type { Learning } from '../../../../src/ui/state/learning.svelte.ts';
+import { hidesCause, mustHideClient, mustHideFault, mustStayNeutral, withholdsDiagnoses } from '../../../../src/ui/state/neutral.ts';
 
 describe('a headline stays neutral', () => {
   const steps = [{ guess: { id: 'first' } }, {}] as unknown as Lesson['steps'];
@@ -17,4 +18,37 @@ describe('a headline stays neutral', () => {
   test('in the lesson where the learner looks for the fault', () => {
     expect(mustStayNeutral({ id: 'find-the-fault', steps }, { phase: 'working', step: 1 })).toBe(true);
   });
+});
+
+const watch = <Part>(part: Part): Part => part;
+const inTask = (domain: string, more = {}) => ({ watch, task: { task: { domain }, ...more } }) as unknown as Learning;
+
+/** In a lesson of three steps, of which the second has a prediction. */
+function inLesson(state: object, lesson = {}, isOnPassedStep = false): Learning {
+  const open = { lesson: { id: 'jobs', steps: [{}, { guess: {} }, {}], ...lesson }, session: { state: { phase: 'working', ...state } } };
+  return { watch, lesson: open, isOnPassedStep } as unknown as Learning;
+}
+
+test.each([
+  ['outside a lesson', { watch } as Learning, false, false],
+  ['in a step without a prediction', inLesson({ step: 0 }), false, false],
+  ['before a prediction', inLesson({ step: 1 }), true, true],
+  ['after a prediction', inLesson({ step: 1, answer: 0 }), false, false],
+  ['while the step before a prediction is still on screen', inLesson({ step: 1 }, {}, true), false, false],
+  ['in a lesson with variants', inLesson({ step: 0 }, { variant: {} }), true, true],
+  ['in the last step', inLesson({ step: 2 }), false, false],
+  ['in Your turn', inLesson({ step: 3 }), false, true],
+  ['in an ordinary task', inTask('storage'), false, false],
+  ['in a troubleshooting task', inTask('troubleshooting'), true, true],
+  ['after that task’s grade', inTask('troubleshooting', { grade: {} }), false, false],
+  ['in an exam', inTask('storage', { isExam: true }), true, true],
+])('what the page gives away %s', (_, learning, hidesDiagnoses, hidesInHeadline) => {
+  expect([withholdsDiagnoses(learning), hidesCause(learning)]).toEqual([hidesDiagnoses, hidesInHeadline]);
+});
+
+test('a fault to find is hidden until the repair, and a noisy client until its step has passed', () => {
+  const byStep = (hides: (learning: Learning) => boolean, id: string) => [0, 1, 2].map((step) => hides(inLesson({ step }, { id })));
+  expect(byStep(mustHideFault, 'find-the-fault')).toEqual([true, true, false]);
+  expect(byStep(mustHideClient, 'protect-the-control-plane')).toEqual([true, true, false]);
+  expect([...byStep(mustHideFault, 'jobs'), ...byStep(mustHideClient, 'jobs')]).not.toContain(true);
 });

@@ -1,7 +1,7 @@
 // @covers src/lab/spec/url-parameters.ts
 // @covers src/ui/i18n/en/address.ts
 import { describe, expect, test } from 'vitest';
-import { readParameters } from '../../../../src/ui/state/parameters.ts';
+import { readParameters, specAddress, urlWith } from '../../../../src/ui/state/parameters.ts';
 
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64url');
 
@@ -97,6 +97,30 @@ describe('the address', () => {
     expect(parameters.notices).toHaveLength(1);
   });
 
+  test.each([
+    ['speed=0.5', { speed: 0.5 }],
+    ['speed=0.05', { speed: 0.05 }],
+    ['speed=60', { speed: 60 }],
+    ['lesson=jobs&step=1', { lesson: 'jobs', step: 1, task: undefined }],
+    ['task=crash-loop&seed=0', { task: { id: 'crash-loop', seed: 0 } }],
+    ['theme=dark&looks=projector&lang=de&start=click', { theme: 'dark', looks: 'projector', language: 'de', start: 'click' }],
+    ['cluster=week-2&shell=2', { cluster: 'week-2', shell: 2, isDockCluster: false }],
+    ['cluster=@dock', { cluster: 'default', isDockCluster: true, dock: false }],
+    ['resume=0&compat=no&bridge', { resume: false, compat: false, bridge: true }],
+    ['untainted&keepAttempts&exam', { untainted: true, keepAttempts: true, exam: true, paused: false, ephemeral: false }],
+    ['controlPlanes=5&workers=57', { spec: { controlPlanes: 5, workers: 57 } }],
+    ['controlPlanes=0&hosts=a, b', { spec: { controlPlanes: 0, workers: 0, hosts: ['a', 'b'] } }],
+    ['embed&exam', { embed: true, exam: false, isConfined: false, panels: ['map', 'lesson', 'terminal'] }],
+    ['embed&panels=faults', { isConfined: true, panels: ['faults'] }],
+    ['panels=terminal,faults', { isConfined: false, panels: ['terminal', 'faults'] }],
+    ['dock', { dock: true, embed: true, isDockCluster: true, panels: ['terminal', 'map', 'files', 'browser', 'dashboard'] }],
+    ['dock&panels=terminal', { panels: ['terminal'] }],
+    ['lessons=b,a,b&tasks=c', { assignment: { lessons: ['b', 'a'], tasks: ['c'] } }],
+    ['tasks=c&embed&dock', { assignment: { lessons: [], tasks: ['c'] }, embed: false, dock: false }],
+  ])('%s is taken without a notice', (query, expected) => {
+    expect(readParameters(query)).toMatchObject({ ...expected, notices: [] });
+  });
+
   test('may hold names that nobody knows', () => {
     expect(readParameters('?utm_source=x&lessons=&bridge').notices).toEqual([]);
   });
@@ -125,4 +149,19 @@ describe('the address', () => {
   test('cannot make a notice of any length', () => {
     expect(readParameters(`theme=${'x'.repeat(10_000)}`).notices[0]?.length).toBeLessThan(200);
   });
+});
+
+test.each([
+  [{ topology: 'external', etcdMembers: 5 }, '?lang=de&etcdMembers=5&proxyMode=ipvs&topology=external'],
+  [{ topology: 'stacked', etcdMembers: 5, workers: 0 }, '?lang=de&proxyMode=ipvs&topology=stacked&workers=0'],
+  [{ proxyMode: 'iptables', cloudProvider: 'none', hosts: [] }, '?lang=de&etcdMembers=3'],
+  [{ cloudProvider: 'lab', hosts: ['a'] }, '?lang=de&etcdMembers=3&proxyMode=ipvs&cloudProvider=lab&hosts=a'],
+] as const)('a new cluster with %j gets the query %s', (spec, query) => {
+  expect(specAddress('?lang=de&etcdMembers=3&proxyMode=ipvs', spec)).toBe(query);
+});
+
+test('a URL changes only in the parameters that differ', () => {
+  const href = 'https://lab.example/?lessons=a,b&step=2#map';
+  expect(urlWith(href, { step: 2, task: undefined }).href).toBe(href);
+  expect(urlWith(href, { lessons: undefined, seed: 0 }).href).toBe('https://lab.example/?step=2&seed=0#map');
 });

@@ -9,7 +9,14 @@ import { PATH } from '../../../../../src/lessons/content/path.ts';
 import { QUESTIONS } from '../../../../../src/ui/features/course/quiz/questions.ts';
 import { startRecordSync } from '../../../../../src/ui/app/scorm/record-sync.ts';
 import { scormTexts } from '../../../../../src/ui/i18n/scorm-texts.ts';
-import { stepCountsOf, resumed, scoreAndProgressOf, storedIn, withStored } from '../../../../../src/ui/app/scorm/learner-record.ts';
+import {
+  stepCountsOf,
+  resumed,
+  scoreAndProgressOf,
+  storedIn,
+  unfinishedLessonOf,
+  withStored,
+} from '../../../../../src/ui/app/scorm/learner-record.ts';
 import type { LearnerRecord } from '../../../../../src/ui/app/scorm/learner-record.ts';
 import * as packing from '../../../../../src/ui/app/scorm/suspend-data.ts';
 import { beginSession, findApi } from '../../../../../src/ui/app/scorm/run-time.ts';
@@ -157,6 +164,14 @@ describe('with the real lessons', async () => {
     // Every prediction was wrong and some steps were disturbed. Neither costs a point.
     expect(scoreAndProgressOf({ best: kept.best }, counted)).toEqual({ score: 100, progress: 1 });
   });
+});
+
+test.for<[Record<string, Partial<LessonProgress>>, string | undefined]>([
+  [{ a: { atMs: 1 }, b: { atMs: 3 }, c: { atMs: 2 } }, 'b'],
+  [{ a: { atMs: 1 }, b: { atMs: 2, isDone: true } }, undefined],
+  [{ 'file:mine': { atMs: 1 } }, undefined],
+])('a launch opens the latest lesson, if the package has it and it’s unfinished (%#)', ([lessons, id]) => {
+  expect(unfinishedLessonOf({ best: {}, progress: { lessons } } as LearnerRecord)).toBe(id);
 });
 
 test('data of another format is refused', () => {

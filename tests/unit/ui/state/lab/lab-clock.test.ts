@@ -44,3 +44,13 @@ test('a pause that fails becomes a notice', async () => {
   await clock.setPaused(true);
   expect(notices.all).toMatchObject([{ text: 'Time: the lab is closed', tone: 'bad' }]);
 });
+
+test('a rate that is chosen while time runs applies at once, and a script’s rate outlasts a pause', async () => {
+  const { time, clock } = startClock();
+  clock.chooseRate(0.5);
+  clock.onStatus({ ...clock.status, rate: 4 });
+  await clock.setPaused(true);
+  clock.onStatus({ ...clock.status, rate: 0 });
+  await clock.setPaused(false);
+  expect(time.setRate.mock.calls).toEqual([[0.5], [0], [4]]);
+});

@@ -29,3 +29,13 @@ test('what is written again and again does not hide the rest', () => {
     { text: 'create pods/default/web', who: 'kubelet' },
   ]);
 });
+
+test('the latest six writes are listed, without access reviews', () => {
+  const work = shown(
+    ...[...'abcde'].map((name) => request('create', 'pods', name)),
+    request('patch', 'pods', 'f'),
+    request('delete', 'pods', 'g'),
+    request('create', 'selfsubjectaccessreviews', ''),
+  );
+  expect(work.spans.get(WRITES)?.map(writtenText)).toEqual([...'gfedcb'].map((name) => `pods/default/${name}`));
+});

@@ -23,3 +23,65 @@ test('the next page load remembers screen reader mode', () => {
     terminals.toggleScreenReaderMode();
   }
 });
+
+const titlesOf = ({ tabs }: Terminals): string[] => tabs.map(({ title }) => title);
+
+test('closing the shown tab shows its left neighbor, and closing another changes nothing', () => {
+  const terminals = new Terminals();
+  for (let count = 0; count < 4; count++) terminals.add();
+  terminals.choose(3);
+  terminals.close(3);
+  expect(terminals.shown).toBe(2);
+  terminals.close(5);
+  expect([terminals.shown, titlesOf(terminals)]).toEqual([2, ['workstation', 'workstation 2', 'workstation 4']]);
+});
+
+test('a tab for a command is added last and shown, until there are six', () => {
+  const terminals = new Terminals();
+  expect(terminals.addFor('worker-1', 'ssh worker-1')).toBe(true);
+  expect([terminals.shown, terminals.tabs[1]]).toEqual([2, { id: 2, title: 'worker-1', line: 'ssh worker-1' }]);
+  expect(['a', 'b', 'c', 'd', 'e'].map((title) => terminals.addFor(title, 'ls'))).toEqual([true, true, true, true, false]);
+  expect(titlesOf(terminals)).toEqual(['workstation', 'worker-1', 'a', 'b', 'c', 'd']);
+});
+
+test('waiting lines go to the first tab, or to a new one if that is busy', () => {
+  const terminals = new Terminals();
+  terminals.add();
+  terminals.queue(['ls']);
+  expect([terminals.takeLines(true), terminals.tabForLines]).toEqual([[], 3]);
+  expect([terminals.takeLines(), terminals.shown]).toEqual([['ls'], 3]);
+  terminals.queue(['pwd']);
+  expect([terminals.takeLines(), terminals.shown]).toEqual([['pwd'], 1]);
+});
+
+test('saved tabs reopen in order, with the one in front that was used last', () => {
+  const terminals = new Terminals();
+  const saved = [3, 1, 2].map((number) => ({ number, title: `shell ${number}` }));
+  expect(terminals.shellChooser(terminals.tabs[0]!)(saved).number).toBe(2);
+  terminals.add({ isCopy: true });
+  expect(titlesOf(terminals)).toEqual(['shell 1', 'shell 2', 'shell 3', 'workstation 4']);
+  expect(terminals.tabs.at(-1)?.copyOf).toBe(2);
+});
+
+test('a lesson gets one fresh tab, and the learner’s own tabs return after it', () => {
+  const terminals = new Terminals();
+  terminals.shellChooser(terminals.tabs[0]!)([]);
+  terminals.add();
+  terminals.followCluster({});
+  expect([titlesOf(terminals), terminals.aside.length]).toEqual([['workstation'], 2]);
+  terminals.followCluster(undefined);
+  expect([titlesOf(terminals), terminals.shown, terminals.aside]).toEqual([['workstation', 'workstation 2'], 2, []]);
+});
+
+test('an editor gets more room, and gives it back unless the user has resized the terminal meanwhile', () => {
+  const terminals = new Terminals();
+  const quit = terminals.fitProgram(1_000);
+  expect(terminals.heightPx).toBe(600);
+  quit();
+  expect(terminals.heightPx).toBeUndefined();
+  const quitLater = terminals.fitProgram(1_000);
+  terminals.resize(400, 1_000);
+  quitLater();
+  terminals.fitProgram(1_000);
+  expect(terminals.heightPx).toBe(400);
+});

@@ -76,6 +76,25 @@ describe('a terminal', () => {
     expect(labels()).toEqual(['ls; ./slow', './later &']);
   });
 
+  test('names a step after all lines of its command, up to 120 characters', async () => {
+    const { history, change, labels } = setUp();
+    const { commands, run } = openTerminal(history);
+    await run('kubectl delete');
+    commands.onLine('pod web', true);
+    change(1);
+    commands.onPrompt();
+    await run('x'.repeat(121));
+    change(2);
+    expect(labels()).toEqual(['kubectl delete pod web', `${'x'.repeat(120)}…`]);
+  });
+
+  test('counts a read that is piped into a change', async () => {
+    const { history, change, labels } = setUp();
+    await openTerminal(history).run('kubectl get pod web -o yaml | kubectl replace -f -');
+    change(1);
+    expect(labels()).toEqual(['kubectl get pod web -o yaml | kubectl replace -f -']);
+  });
+
   test('does not blame a watch for the change of another terminal', async () => {
     const { history, change, labels } = setUp();
     await openTerminal(history).run('sleep 5; kubectl delete ns x');

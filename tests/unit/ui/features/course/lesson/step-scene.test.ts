@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hidesVisitors } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
+import { hidesVisitors, stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
 import { fence, read } from '../../../../lessons/engine/file/fixtures.ts';
 
 test('visitors are hidden before their first step, and where a step says so', () => {
@@ -11,4 +11,14 @@ test('visitors are hidden before their first step, and where a step says so', ()
   expect(hidden(true)).toEqual([true, true, true, false, false]);
   expect(hidden(false)).toEqual([true, true, false, false, false]);
   expect(hidesVisitors(read('## A'), 0, true)).toBe(false);
+});
+
+test.each([
+  ['a step with only text', 'Read.', undefined, 'scene'],
+  ['a step with commands', fence('sh', 'ls'), undefined, 'terminal'],
+  ['a step about output', fence('scene', 'show: output'), 'cluster', 'terminal'],
+  ['a step with a scene and commands', fence('scene', 'show: etcd') + fence('sh', 'ls'), 'etcd', 'scene'],
+  ['a step that chooses', fence('scene', 'show: node\nlarge: terminal'), 'node', 'terminal'],
+])('%s gets its scene and its large pane', (_, body, show, large) => {
+  expect(stepScene(read(`## A\n\n${body}`), 0)).toEqual({ show, large });
 });

@@ -24,6 +24,10 @@ describe('the CSV file', () => {
     ]);
   });
 
+  test('counts a task as solved only with full points', async () => {
+    expect(await csv({ a: withPractice('Ada', 6), b: withPractice('Bo', 5) })).toMatch(/"Ada",0,1,.*,100,2,"a"\r\n"Bo",0,0,.*,83,2,"b"/);
+  });
+
   test('has semicolons where decimals have a comma', async () => {
     expect(await csv({ z: OLD }, 'de-AT')).toContain('"Zoë Müller";1;0;');
   });

@@ -33,6 +33,19 @@ describe('the missed questions', async () => {
     ]);
   });
 
+  test('name the wrong answer that most students chose, and leave out what nobody missed', async () => {
+    const took = (said: string, name: number): [string, string] => {
+      const firstAnswers = [
+        { question: 'five-members', said, right: said === 'two' },
+        { question: 'raft', said: 'consensus', right: true },
+      ];
+      return [`${name}`, changed({ name: `${name}`, lessons: [], quizzes: [{ id: 'availability', firstAnswers }] })];
+    };
+    expect(await missedIn(Object.fromEntries(['one', 'three', 'three', 'four', 'two', 'two', 'two'].map(took)))).toMatchObject([
+      { source: 'Quiz: High availability', chose: 'Three', wrong: 4, answered: 7 },
+    ]);
+  });
+
   test('follow a question to another step, and never show the text of a different one', async () => {
     const missed = await missedIn({
       moved: answered('A', 1, { said: 'own', truth: 'not', right: false }),

@@ -19,3 +19,21 @@ test('copies count once, a student’s files are combined unless the teacher say
   expect(students[2]!.tasks.get('probe')?.best.points).toBe(6);
   expect((await classOf(files, false)).map((each) => each.files.join()).sort()).toEqual(['a,a (1)', 'b', 'c', 'd', 'e', 'f']);
 });
+
+test.each([
+  ['better', 'worse'],
+  ['worse', 'better'],
+] as const)('each best result counts, with the %s file first', async (...order) => {
+  const file = (level: number): string =>
+    changed({
+      lessons: [{ ...old.lessons[0], stepsPassed: level, realSeconds: 10 - level }],
+      tasks: [{ id: 'probe', attempts: 10 - level, best: { points: level, of: 4 } }],
+      quizzes: [{ id: 'nodes', best: { right: level, questions: 7 }, firstAnswers: [] }],
+      exams: [{ kind: 'short', percent: 30 * level, passed: level === 3 }],
+      faultsSolved: level,
+    });
+  const files = { better: file(3), worse: file(1) };
+  const { lessons, tasks, quizzes, exams, faultsSolved } = (await classOf({ a: files[order[0]], b: files[order[1]] }))[0]!;
+  expect([lessons.get('who-is-who')?.stepsPassed, tasks.get('probe')?.best.points, quizzes.get('nodes')?.best?.right]).toEqual([3, 3, 3]);
+  expect([exams.get('short')?.percent, faultsSolved]).toEqual([90, 3]);
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { hintFor } from '../../../../../../src/ui/app/run-buttons/guide/failure-hints.ts';
+import type { Views } from '../../../../../../src/ui/state/context.ts';
+
+const pods = [{ name: 'web-7c5ddbdf54-2m9zx', deletionTimestamp: 'now' }, { name: 'web-7c5ddbdf54-8kq2w' }].map((each) => ({
+  metadata: { ...each, generateName: 'web-7c5ddbdf54-' },
+}));
+const run = async (line: string) => ({ stdout: line.includes('app.yaml') ? './day 2/app.yaml\n./day1/app.yaml\n' : '' });
+const views = { lab: { pods: { all: pods }, lab: { run } }, workbench: {} } as unknown as Views;
+
+test.each([
+  [
+    'kubectl logs web-6b474476c4-4qk96',
+    'Error from server (NotFound): pods "web-6b474476c4-4qk96" not found',
+    'There’s no pod named web-6b474476c4-4qk96.',
+    ['kubectl logs web-7c5ddbdf54-8kq2w'],
+  ],
+  [
+    'kubectl apply -f app.yaml',
+    'error: the path "app.yaml" does not exist',
+    'app.yaml is in ~/day 2,',
+    ['cd ~/day\\ 2', 'kubectl apply -f app.yaml'],
+  ],
+  ['kubectl apply -f db.yaml', 'error: the path "db.yaml" does not exist', 'There’s no file named db.yaml.', undefined],
+])('"%s" gets a hint after it has failed', async (line, output, message, commands) => {
+  const hint = await hintFor(views, { line, output, written: output, isRunning: false, exitCode: 1 });
+  expect(hint?.message()).toContain(message);
+  expect(hint?.action?.commands).toEqual(commands);
+});

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import type { Router } from '../../../../../src/ui/state/router/router.svelte.ts';
+import { pageAt } from './fixtures.ts';
+
+test.each([
+  ['', '#map'],
+  ['?panels=etcd,map', '#etcd'],
+  ['?panels=lesson,map', '#learn'],
+  ['?panels=api,dashboard', '#dashboard/pods/_?panel=requests'],
+  ['?tasks=crash-loop', '#learn'],
+  ['?embed&panels=lesson,map', '#map'],
+  ['?embed&panels=etcd,faults#dashboard', '#etcd'],
+  ['?embed&panels=etcd,faults#etcd/faults', '#etcd/faults'],
+  ['?embed&panels=etcd,faults#etcd/requests', '#etcd'],
+])('the URL "%s" opens %s', (url, hash) => expect(pageAt(url).router.hash).toBe(hash));
+
+test.each<[string, string, (router: Router) => void, string]>([
+  ['another view closes the panel', '#map/faults', (router) => router.go('etcd'), '#etcd'],
+  ['a topic ends with its view', '#learn/basics', (router) => router.go('practice'), '#practice'],
+  ['a panel ends a replay', '#map?replay=election', (router) => router.open('faults'), '#map/faults'],
+  ['a selection opens Details', '#map/faults', (router) => router.select({ kind: 'pod', key: 'shop/web' }), '#map/pod/shop/web'],
+  ['deselecting closes Details', '#map/machine/worker-1', (router) => router.deselect(), '#map'],
+  ['an address opens beside the map', '#files', (router) => router.browse('web'), '#map/browser/web'],
+  ['a scene brings the map', '#etcd', (router) => router.showScene({ show: 'node', node: 'a' }), '#map?scene=node&node=a'],
+  [
+    'a scene ends a replay, and keeps the panel',
+    '#map/faults?replay=election',
+    (router) => router.showScene({ show: 'load' }),
+    '#map/faults?scene=load',
+  ],
+  ['a recording keeps the scene', '#map?scene=load', (router) => router.openReplay({ of: 'request' }), '#map?scene=load&replay=request'],
+  ['beats need the whole cluster', '#map/faults?scene=load', (router) => router.openReplay({ of: 'beats' }), '#map?replay=beats'],
+  ['a replay can be closed', '#map?scene=load&replay=request', (router) => router.closeReplay(), '#map?scene=load'],
+  ['another kind keeps the namespace', '#dashboard/pods/shop/web', (router) => router.showKind('services'), '#dashboard/services/shop'],
+  ['an object opens in the dashboard', '#map', (router) => router.showObject('pods', 'shop', 'web'), '#dashboard/pods/shop/web'],
+  ['the editor covers the view', '#etcd', (router) => router.showEditor(), '#etcd?front=editor'],
+  ['the editor doesn’t cover Files', '#files', (router) => router.showEditor(), '#files'],
+  ['a view replaces the editor', '#etcd?front=editor', (router) => router.go('etcd'), '#etcd'],
+])('%s', (_, from, act, hash) => {
+  const { router } = pageAt(from);
+  act(router);
+  expect(router.hash).toBe(hash);
+});
+
+test('a view reopens where it was left, without the selection or replay', () => {
+  const { router } = pageAt('#map/machine/worker-1?scene=node&replay=election');
+  router.showObject('pods', 'shop', 'web');
+  router.go('map');
+  expect([router.hash, router.selection]).toEqual(['#map?scene=node', undefined]);
+  router.go('dashboard');
+  expect(router.hash).toBe('#dashboard/pods/shop/web');
+});
+
+test('only the user’s navigation adds a history entry, and only one', () => {
+  const { router } = pageAt('');
+  router.adjust({ stage: 'etcd' });
+  expect(router.takeNavigation()).toBe(false);
+  router.open('faults');
+  expect([router.takeNavigation(), router.takeNavigation()]).toEqual([true, false]);
+});
+
+test.each([
+  ['lesson', 'learn', '#map'],
+  ['task', 'practice', '#task'],
+] as const)('with an open %s, a click on %s leads to it first, and then to the list', (open, view, hash) => {
+  const { router } = pageAt('#help', open);
+  router.choose(view);
+  expect([router.hash, router.current]).toEqual([hash, view]);
+  router.choose(view);
+  expect(router.hash).toBe(`#${view}`);
+});
+
+test.each([
+  ['#handbook', 'learn'],
+  ['#drill', 'map'],
+  ['#dashboard', 'dashboard'],
+  ['#map?front=editor', 'files'],
+])('at %s, the navigation highlights %s', (url, view) => expect(pageAt(url).router.current).toBe(view));
+
+test('an exam has no way to the cluster’s views and panels, or to the handbook', () => {
+  const { router } = pageAt('#dashboard', 'exam');
+  for (const stage of ['map', 'etcd', 'handbook'] as const) router.go(stage);
+  router.open('faults');
+  expect(router.hash).toBe('#task');
+  router.go('files');
+  expect(router.hash).toBe('#files');
+});
+
+test('on a phone, each tab has its URL, and the lesson’s tab ends a replay', () => {
+  const { router } = pageAt('#map?replay=election', 'lesson', 360);
+  const hashes = (['view', 'terminal', 'lesson'] as const).map((tab) => {
+    router.showTab(tab);
+    return router.hash;
+  });
+  expect(hashes).toEqual(['#map?replay=election&front=view', '#map?replay=election&front=terminal', '#map']);
+});

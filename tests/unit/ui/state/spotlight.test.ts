@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import type { FollowedRequest } from '../../../../src/ui/model/trace/followed-request.ts';
+import { Spotlight } from '../../../../src/ui/state/spotlight.svelte.ts';
+
+test('a beat goes before a request’s hops, those before a question, and that before the step', () => {
+  const trace: { followed: FollowedRequest | undefined } = { followed: undefined };
+  const spotlight = new Spotlight({ machines: new Map() }, trace);
+  spotlight.step = [{ target: 'etcd' }];
+  expect(spotlight.spots).toEqual([{ target: 'etcd' }]);
+  spotlight.question = { spots: [{ target: 'kubelet' }], hint: 'Click one.' };
+  expect([spotlight.spots, spotlight.hint]).toEqual([[{ target: 'kubelet' }], 'Click one.']);
+  trace.followed = { hops: [{ at: 'a' }, { at: 'b' }] } as unknown as FollowedRequest;
+  expect(spotlight.spots).toEqual([
+    { target: 'a', number: 1 },
+    { target: 'b', number: 2 },
+  ]);
+  spotlight.beat = [];
+  expect([spotlight.spots, spotlight.hint]).toEqual([[], undefined]);
+});
