@@ -56,6 +56,13 @@ describe('at the workstation', () => {
     ]);
   });
 
+  it('cp copies a directory into one that exists, and back under another name', async () => {
+    await student.sh('mkdir -p site/css && echo page > site/index.html && echo style > site/css/a.css');
+    await student.sh('kubectl cp site default/nginx:/tmp -n kube-system');
+    expect(await student.sh('kubectl exec nginx -- cat /tmp/site/index.html /tmp/site/css/a.css')).toBe('page\nstyle\n');
+    expect(await student.sh('kubectl cp nginx:/tmp/site copy && cat copy/index.html copy/css/a.css')).toBe('page\nstyle\n');
+  });
+
   it('a debugging pod comes to the files and the tools of its node', async () => {
     const debug = 'kubectl debug node/worker-1 -it --image=busybox -- chroot /host';
     expect(await student.sh(`${debug} cat /etc/hostname`)).toContain('\nworker-1\n');

@@ -50,3 +50,24 @@ describe('kubectl apply', () => {
     });
   });
 });
+
+describe('kubectl apply with a directory', () => {
+  it.each([
+    ['-f k8s', ['configmaps/default/a', 'configmaps/blog/b']],
+    ['-f k8s -R', ['configmaps/default/a', 'configmaps/blog/b', 'configmaps/default/c']],
+    ['-f k8s/a.yaml -f k8s/more -n shop', ['configmaps/shop/a', 'configmaps/shop/c']],
+    ['-f k8s -R -l app=web', ['configmaps/default/c']],
+  ])('apply %s creates %j', async (flags, keys) => {
+    const { files } = bench.machine;
+    files.makeDirectory('/home/student/k8s/more', { recursive: true });
+    for (const [path, metadata] of Object.entries({
+      'a.yaml': 'name: a',
+      'b.yml': 'name: b, namespace: blog',
+      'd.txt': 'name: d',
+      'more/c.yaml': 'name: c, labels: {app: web}',
+    }))
+      files.write(`/home/student/k8s/${path}`, `apiVersion: v1\nkind: ConfigMap\nmetadata: {${metadata}}\n`);
+    await bench.run(`kubectl apply ${flags}`);
+    expect([...api.objects.keys()]).toEqual(keys);
+  });
+});

@@ -4,6 +4,7 @@ import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { pod } from '../pod.ts';
 import { createNodeBench } from './node-bench.ts';
+import { createShopBench } from './shop-bench.ts';
 
 describe('kubectl delete', () => {
   let bench: Workbench;
@@ -48,5 +49,32 @@ describe('delete -i', () => {
   it('deletes after a y', async () => {
     expect((await bench.run('echo y | kubectl delete cm w -i')).stdout).toBe(`${question}configmap "w" deleted from default namespace\n`);
     expect(api.objects.has('configmaps/default/w')).toBe(false);
+  });
+});
+
+describe('delete in another namespace', () => {
+  it.each([
+    ['--grace-period=5', { gracePeriodSeconds: 5 }],
+    ['--grace-period=0', { gracePeriodSeconds: 1 }],
+    ['--now', { gracePeriodSeconds: 1 }],
+    ['--force', { gracePeriodSeconds: 0 }],
+    ['--cascade=foreground', { propagationPolicy: 'Foreground' }],
+    ['--cascade=orphan', { propagationPolicy: 'Orphan' }],
+  ])('%s sends %j', async (flag, options) => {
+    const { kubectl, requests } = await createShopBench();
+    await kubectl(`delete pod db ${flag}`);
+    expect(requests('DELETE').map(({ body }) => body)).toEqual([{ propagationPolicy: 'Background', ...options }]);
+  });
+
+  it.each([
+    ['pods -l app=web', ['shop/db', 'blog/web-3']],
+    ['pods -l app=web -A', ['shop/db']],
+    ['pods --all', ['blog/web-3']],
+    ['pods nope db', ['shop/web-1', 'shop/web-2', 'blog/web-3']],
+  ])('%s leaves %j', async (args, left) => {
+    const { kubectl, put, api } = await createShopBench();
+    put('pods', 'Pod', { name: 'web-3', namespace: 'blog', labels: { app: 'web' } });
+    await kubectl(`delete ${args}`);
+    expect([...api.objects.keys()].filter((key) => key.startsWith('pods/'))).toEqual(left.map((name) => `pods/${name}`));
   });
 });

@@ -3,6 +3,7 @@ import type { Workbench } from '../../../os/shell/workbench.ts';
 import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { pod } from '../pod.ts';
+import { createShopBench } from './shop-bench.ts';
 
 let bench: Workbench;
 let api: FakeApi;
@@ -42,5 +43,22 @@ describe('kubectl exec', () => {
       code: 3,
     });
     expect(api.seen.at(-1)!.path).toContain('/exec?command=ls&command=%2F&container=web');
+  });
+});
+
+describe('kubectl exec in another namespace', () => {
+  it.each([
+    ['deploy/web', 'web-2', { container: 'app' }],
+    ['db -c dns -i', 'db', { container: 'dns', stdin: 'true' }],
+    ['marked', 'marked', { container: 'second' }],
+  ])('exec %s enters %s with %j', async (args, name, query) => {
+    const { kubectl, requests, put } = await createShopBench();
+    const annotations = { 'kubectl.kubernetes.io/default-container': 'second' };
+    put('pods', 'Pod', { name: 'marked', annotations }, { spec: { containers: [{ name: 'first' }, { name: 'second' }] } });
+    await kubectl(`exec ${args} -- ls`);
+    expect(requests('GET').at(-1)).toEqual({
+      path: `/api/v1/namespaces/shop/pods/${name}/exec`,
+      query: { command: 'ls', stdout: 'true', stderr: 'true', ...query },
+    });
   });
 });

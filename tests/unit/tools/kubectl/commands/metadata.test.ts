@@ -3,6 +3,7 @@ import type { Workbench } from '../../../os/shell/workbench.ts';
 import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { pod } from '../pod.ts';
+import { createShopBench } from './shop-bench.ts';
 
 describe('kubectl label', () => {
   let bench: Workbench;
@@ -37,6 +38,21 @@ describe('kubectl', () => {
     bench.machine.files.write('/home/student/l.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: l, labels: {a: b}}\n');
     expect((await bench.run('cd ~ && kubectl label -f l.yaml c=d --local -o yaml')).stdout).toBe(
       'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  labels:\n    a: b\n    c: d\n  name: l\n',
+    );
+  });
+});
+
+describe('kubectl label in another namespace', () => {
+  it.each([
+    ['pods -l app=web', ['shop/pods/web-1', 'shop/pods/web-2']],
+    ['pods --all', ['shop/pods/web-1', 'shop/pods/web-2', 'shop/pods/db']],
+    ['pods -l app=db -A', ['shop/pods/db', 'blog/pods/db']],
+  ])('%s changes %j', async (args, paths) => {
+    const { kubectl, put, requests } = await createShopBench();
+    put('pods', 'Pod', { name: 'db', namespace: 'blog', labels: { app: 'db' } });
+    await kubectl(`label ${args} tier=front app-`);
+    expect(requests('PATCH').map(({ path, body }) => [path, body])).toEqual(
+      paths.map((path) => [`/api/v1/namespaces/${path}`, { metadata: { labels: { tier: 'front', app: null } } }]),
     );
   });
 });

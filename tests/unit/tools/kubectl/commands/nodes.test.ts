@@ -19,6 +19,15 @@ describe('cordon and uncordon', () => {
     expect((await bench.run('kubectl cordon pod/x')).stderr).toBe('error: expected resource of type node, got "/v1, Resource=pods"\n');
   });
 
+  it.each([
+    ['cordon -l disk=ssd', 'node/two cordoned\n'],
+    ['taint nodes -l disk=ssd a=b:NoExecute', 'node/two tainted\n'],
+    ['taint nodes --all old-', 'node/one untainted\nnode/two untainted\n'],
+  ])('%s prints %j', async (line, stdout) => {
+    await bench.run('kubectl label node two disk=ssd');
+    expect((await bench.run(`kubectl ${line}`)).stdout).toBe(stdout);
+  });
+
   it.each(['cordon one', 'taint node one a=b:NoSchedule'])('%s changes nothing in a dry run, and says which one', async (line) => {
     const before = specOf('one');
     expect((await bench.run(`kubectl ${line} --dry-run=client`)).stdout).toMatch(/ed \(dry run\)\n$/);

@@ -3,6 +3,7 @@ import type { Workbench } from '../../../os/shell/workbench.ts';
 import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { createGeneratorBench } from './generator-bench.ts';
+import { createShopBench } from './shop-bench.ts';
 
 describe('kubectl run --expose', () => {
   let bench: Workbench;
@@ -48,4 +49,30 @@ describe('kubectl run', () => {
       },
     });
   });
+});
+
+it('kubectl run puts each flag into its field', async () => {
+  const { kubectl, requests } = await createShopBench();
+  await kubectl(
+    'run box --image=busybox --env=A=x=y --env=B=2 -l app=a,tier=b --annotations=note=hi --port=81 --restart=OnFailure --image-pull-policy=Never --privileged --command -- sleep 5',
+  );
+  const { path, body } = requests('POST')[0]!;
+  expect(path).toBe('/api/v1/namespaces/shop/pods');
+  expect(body.metadata).toEqual({ name: 'box', namespace: 'shop', labels: { app: 'a', tier: 'b' }, annotations: { note: 'hi' } });
+  expect(body.spec.restartPolicy).toBe('OnFailure');
+  expect(body.spec.containers).toEqual([
+    {
+      name: 'box',
+      image: 'busybox',
+      imagePullPolicy: 'Never',
+      command: ['sleep', '5'],
+      env: [
+        { name: 'A', value: 'x=y' },
+        { name: 'B', value: '2' },
+      ],
+      ports: [{ containerPort: 81 }],
+      resources: {},
+      securityContext: { privileged: true },
+    },
+  ]);
 });

@@ -110,3 +110,34 @@ users:
     expect(await refusal('rename-context c d')).toBe(`error: cannot rename the context "c", it's not in /home/student/own\n`);
   });
 });
+
+describe('kubectl config with two contexts', () => {
+  const NAMES = "-o 'jsonpath={.contexts[*].name} {.clusters[*].name} {.users[*].name}'";
+  const CONFIG = `apiVersion: v1
+kind: Config
+clusters: [{name: east, cluster: {server: https://east.test}}, {name: west, cluster: {server: https://west.test}}]
+users: [{name: ada, user: {}}, {name: bob, user: {}}]
+contexts: [{name: dev, context: {cluster: east, user: ada}}, {name: prod, context: {cluster: west, user: bob, namespace: shop}}]
+current-context: prod
+`;
+
+  it.each([
+    [[`view --minify ${NAMES}`], 'prod west bob'],
+    [[`view --minify --context=dev ${NAMES}`], 'dev east ada'],
+    [['use-context dev', `view --minify ${NAMES}`], 'dev east ada'],
+    [['get-contexts --no-headers'], ' dev east ada \n* prod west bob shop\n'],
+    [['get-contexts dev -o name'], 'dev\n'],
+    [['get-clusters'], 'NAME\neast\nwest\n'],
+    [['get-users'], 'NAME\nada\nbob\n'],
+    [['set-context prod --user=ada', 'get-contexts prod --no-headers'], '* prod west ada shop\n'],
+    [['rename-context dev test', 'current-context'], 'prod\n'],
+    [['delete-context dev', `view ${NAMES}`], 'prod east west ada bob'],
+    [['delete-cluster east', 'delete-user bob', `view ${NAMES}`], 'dev prod west ada'],
+  ])('%j ends with %j', async (lines, output) => {
+    const { bench } = await createKubectlBench();
+    bench.machine.files.write('/home/student/.kube/config', CONFIG);
+    let stdout = '';
+    for (const line of lines) ({ stdout } = await bench.run(`kubectl config ${line}`));
+    expect(stdout.replace(/ +/g, ' ')).toBe(output);
+  });
+});

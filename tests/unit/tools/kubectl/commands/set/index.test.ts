@@ -4,6 +4,7 @@ import { RELEASE_VARIABLE } from '#releases';
 import type { Workbench } from '../../../../os/shell/workbench.ts';
 import type { FakeApi } from '../../fake-api.ts';
 import { createGeneratorBench } from '../generator-bench.ts';
+import { createShopBench } from '../shop-bench.ts';
 
 let bench: Workbench;
 let api: FakeApi;
@@ -68,5 +69,42 @@ spec:
         resources: {}
 status: {}
 `);
+  });
+});
+
+describe('kubectl set on a Deployment with several containers', () => {
+  const IMAGES = '{.spec.template.spec.initContainers[*].image} {.spec.template.spec.containers[*].image}';
+  const both = (field: string): string => `{.spec.template.spec.containers[0].${field}}|{.spec.template.spec.containers[1].${field}}`;
+
+  it.each([
+    ['image deploy/web dns=new', IMAGES, 'busybox nginx:1 new'],
+    ['image deploy/web setup=one app=two', IMAGES, 'one two coredns'],
+    ["image deploy/web '*=new'", IMAGES, 'new new new'],
+    ['env deploy/web A=x=y', both('env[*].value'), 'x=y 2|x=y'],
+    ['env deploy/web A- -e C=3', both('env[*].name'), 'B C|C'],
+    ['env deploy/web C=3 -c dns', both('env[*].name'), 'A B|C'],
+    ['env deploy/web --from=secret/db --keys=USER --prefix=DB_ -c dns', both('env[*].name'), 'A B|DB_USER'],
+    ['env deploy/web --from=secret/db -c dns', both('env[*].valueFrom.secretKeyRef.key'), '|PASSWORD USER'],
+    ['resources deploy/web -c app --limits=memory=64Mi', both('resources.limits'), '{"cpu":"1","memory":"64Mi"}|'],
+    ['resources deploy/web --requests=cpu=0.1', both('resources.requests.cpu'), '100m|100m'],
+    ['serviceaccount deploy/web robot', '{.spec.template.spec.serviceAccountName}', 'robot'],
+  ])('set %s changes only what it names', async (args, template, output) => {
+    const { kubectl, put } = await createShopBench();
+    put('secrets', 'Secret', { name: 'db' }, { data: { PASSWORD: 'YQ==', USER: 'Yg==' } });
+    expect(await kubectl(`set ${args} --dry-run=client -o 'jsonpath=${template}'`)).toBe(output);
+  });
+
+  it("set subject keeps a binding's subjects, and adds only new ones", async () => {
+    const { kubectl, serve, answer } = await createShopBench();
+    const binding = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding', metadata: { name: 'b', namespace: 'shop' } };
+    serve(binding.apiVersion, 'rolebindings', binding.kind);
+    const subjects = ['ada', 'bob'].map((name) => ({ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name }));
+    answer('GET /apis/rbac.authorization.k8s.io/v1/namespaces/shop/rolebindings/b', { ...binding, subjects });
+    const template = '{range .subjects[*]}{.kind}/{.namespace}/{.name} {end}';
+    expect(
+      await kubectl(
+        `set subject rolebinding b --user=bob --group=dev --serviceaccount=ci:robot --dry-run=client -o 'jsonpath=${template}'`,
+      ),
+    ).toBe('User//ada User//bob Group//dev ServiceAccount/ci/robot ');
   });
 });
