@@ -142,6 +142,59 @@ describe('helm', () => {
     });
   });
 
+  it.each([
+    ['--reuse-values', { image: { name: 'web', tag: 2 }, size: 1 }],
+    ['--reset-then-reuse-values', { image: { name: 'web', tag: 2 }, size: 9 }],
+    ['--reset-values', { image: { tag: 2 }, size: 9 }],
+  ])('upgrade %s lets a new value win, and computes %j after a default has changed', async (flag, values) => {
+    const name = flag.slice(2);
+    await student.sh(`mkdir ${name} && cp app/Chart.yaml ${name} && echo 'size: 1' > ${name}/values.yaml`);
+    await student.sh(`helm install ${name} ./${name} -n values --create-namespace --set image.name=web,image.tag=1`);
+    await student.sh(`echo 'size: 9' > ${name}/values.yaml && helm upgrade ${name} ./${name} -n values ${flag} --set image.tag=2`);
+    expect(JSON.parse(await student.sh(`helm get values ${name} -n values --all -o json`))).toEqual(values);
+  });
+
+  it('keeps ten revisions in the order of their numbers, and a dry run changes none', async () => {
+    const helm = (line: string): Promise<string> => student.sh(`helm ${line} -n long`);
+    await student.sh('mkdir long && cp app/Chart.yaml long');
+    for (let size = 1; size <= 11; size++) await helm(`upgrade -i long ./long --create-namespace --set size=${size}`);
+    for (const line of ['rollback long 3', 'uninstall long']) await helm(`${line} --dry-run`);
+    expect((await helm('history long')).match(/^\d+/gm)).toEqual(['2', '3', '4', '5', '6', '7', '8', '9', '10', '11']);
+    expect(await helm('status long --revision 9')).toContain('STATUS: superseded\nREVISION: 9\n');
+    await helm('rollback long');
+    expect(await helm('get values long -o json')).toBe('{"size":10}\n');
+    expect(await helm('list --no-headers')).toMatch(/^long\s+long\s+12\s.*\sdeployed\s+app-0\.1\.0\s+1\.27\s*$/);
+  });
+
+  it('tells releases of one name apart by their namespaces, and lists them by state', async () => {
+    const list = (flags: string): Promise<string> =>
+      student.sh(`helm list -A --filter twin ${flags} -o json | jq -r '.[].namespace' | sort`);
+    for (const namespace of ['left', 'right']) await student.sh(`helm install twin ./app -n ${namespace} --create-namespace`);
+    await errorOf('helm install twin ./app -n broken --create-namespace --set-file extra=no-ports.txt');
+    await student.sh('helm uninstall twin -n left --keep-history');
+    expect(await list('')).toBe('broken\nright\n');
+    expect(await list('--deployed')).toBe('right\n');
+    expect(await list('--failed --uninstalled')).toBe('broken\nleft\n');
+  });
+
+  it('applies later values files over earlier ones, and --set over both', async () => {
+    await student.sh("echo '{color: red, size: 2, probe: 1}' > base.yaml && echo '{size: 3, probe: 2}' > prod.yaml");
+    await student.sh('helm install files ./app -n files --create-namespace --set probe=3 -f base.yaml -f prod.yaml --description Mine');
+    expect(await student.sh('helm get values files -n files -o json')).toBe('{"color":"red","probe":3,"size":3}\n');
+    expect(await student.sh('helm history files -n files')).toMatch(/\sMine\s*$/);
+  });
+
+  it('leaves out the notes with --hide-notes, and the hooks of uninstall with --no-hooks', async () => {
+    const farewell = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'farewell', annotations: { 'helm.sh/hook': 'post-delete' } },
+    };
+    expect(await student.sh(installing('quiet', farewell, '--hide-notes'))).not.toContain('NOTES');
+    await student.sh('helm uninstall quiet -n quiet --no-hooks');
+    expect(await student.sh('kubectl get configmap quiet farewell -n quiet --ignore-not-found')).toBe('');
+  });
+
   it('skips a damaged record with a warning', async () => {
     await student.sh('helm install good ./app -n damaged --create-namespace');
     await student.sh('kubectl -n damaged create secret generic bad --from-literal release=AAAA');

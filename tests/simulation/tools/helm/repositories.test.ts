@@ -86,6 +86,38 @@ describe("with the lab's repository", () => {
     await student.sh('rm -r hello');
   });
 
+  test.each([
+    ['chart lab/hello', /^apiVersion: v2\nappVersion: "1\.28"\n.*\nversion: 1\.2\.0\n\n$/s],
+    ['chart lab/hello --version "~1.1"', /\nversion: 1\.1\.0\n/],
+    ['chart lab/hello --devel', /\nversion: 2\.0\.0-rc\.1\n/],
+    ['readme lab/hello', /^# hello\n/],
+    ['crds lab/crontab', /^kind: CustomResourceDefinition$/m],
+    ['all lab/hello', /^apiVersion: v2\n.*\n---\n# The first line of the page.*\n---\n# hello\n/s],
+  ])('helm show %s prints that part', async (args, pattern) => {
+    expect(await student.sh(`helm show ${args}`)).toMatch(pattern);
+  });
+
+  test('pull and package use the versions and directories that they are given', async () => {
+    await student.sh('helm pull lab/hello --version 1.0.0 --untar --untardir old');
+    expect(await student.sh('grep ^version old/hello/Chart.yaml')).toBe('version: 1.0.0\n');
+    await student.sh('helm package old/hello --version 3.0.0 --app-version v9 -d old');
+    expect(await student.sh('helm show chart old/hello-3.0.0.tgz | grep -E "^(appV|v)ersion"')).toBe('appVersion: v9\nversion: 3.0.0\n');
+  });
+
+  test('adding, updating and removing one repository leaves the others alone', async () => {
+    const names = (): Promise<string> => student.sh("helm repo list -o json | jq -r '.[].name'");
+    await student.sh(`helm repo add second ${LAB}`);
+    expect(await student.sh(`helm repo add second ${LAB}`)).toBe('"second" already exists with the same configuration, skipping\n');
+    expect(await student.out(`helm repo add second ${LAB}/stable`)).toContain('repository name (second) already exists');
+    await student.sh(`helm repo add second ${LAB} --force-update`);
+    expect(await names()).toBe('lab\nsecond\n');
+    expect((await student.sh('helm repo update second')).match(/"\w+"/g)).toEqual(['"second"']);
+    expect(await versionsOf('hello')).toEqual(['lab/hello 1.2.0', 'second/hello 1.2.0']);
+    await student.sh('helm repo remove second');
+    expect(await names()).toBe('lab\n');
+    expect(await student.sh('helm search repo second')).toBe('No results found\n');
+  });
+
   test("the lab's other charts run", async () => {
     await student.sh('helm install book lab/webapp --wait && helm upgrade book lab/webapp --version 1.0.0 --wait');
     expect(await student.sh('helm test book --logs')).toContain('["Helm deployed chart 1.0.0","Helm deployed chart 1.1.0"]');
