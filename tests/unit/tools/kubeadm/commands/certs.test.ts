@@ -14,6 +14,27 @@ describe('kubeadm', () => {
     expect((await site.run(line)).text).toMatch(pattern);
   });
 
+  it('lists each certificate with its authority, and then the authorities', async () => {
+    const { text } = await site.run('certs check-expiration');
+    const rows = text.matchAll(/^(\S+) +[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d UTC +\d+[dy] +(.*)$/gm);
+    expect(Array.from(rows, ([, name, rest]) => `${name} ${rest!.replace(/ +/, ' ')}`)).toEqual([
+      'admin.conf ca no',
+      'apiserver ca no',
+      'apiserver-etcd-client etcd-ca no',
+      'apiserver-kubelet-client ca no',
+      'controller-manager.conf ca no',
+      'etcd-healthcheck-client etcd-ca no',
+      'etcd-peer etcd-ca no',
+      'etcd-server etcd-ca no',
+      'front-proxy-client front-proxy-ca no',
+      'scheduler.conf ca no',
+      'super-admin.conf ca no',
+      'ca no',
+      'etcd-ca no',
+      'front-proxy-ca no',
+    ]);
+  });
+
   it('renews a certificate for the same names, with another key', async () => {
     const { files } = site.machine;
     const read = () => site.crypto.certificatesFromPem(files.readText(`${PKI}/apiserver.crt`))[0]!;

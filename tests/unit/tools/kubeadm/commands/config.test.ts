@@ -22,6 +22,19 @@ describe('kubeadm', () => {
     expect(await site.run('config validate --config /tmp.yaml')).toEqual({ code: 0, text: 'ok\n' });
   });
 
+  it('lists the images of the version and the repository that it is given', async () => {
+    const { text } = await site.run('config images list --kubernetes-version v1.34.1 --image-repository mirror.test/k8s');
+    expect(text.match(/^mirror\.test\/k8s\/\S+/gm)).toEqual([
+      'mirror.test/k8s/kube-apiserver:v1.34.1',
+      'mirror.test/k8s/kube-controller-manager:v1.34.1',
+      'mirror.test/k8s/kube-scheduler:v1.34.1',
+      'mirror.test/k8s/kube-proxy:v1.34.1',
+      expect.stringContaining('/coredns:'),
+      expect.stringContaining('/pause:'),
+      expect.stringContaining('/etcd:'),
+    ]);
+  });
+
   it('migrates the arguments of an older configuration', async () => {
     const old = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n  extraArgs:\n    v: "4"\n';
     site.machine.files.write('/old.yaml', old);

@@ -15,6 +15,21 @@ describe('kubeadm', () => {
     );
   });
 
+  it.each([
+    ['', ['10.0.0.11:6443']],
+    ['controlPlaneEndpoint: lb.test', ['lb.test:6443', 'lb.test:6443']],
+  ])('with "%s", the join commands lead to %j and have the configured token', async (field, endpoints) => {
+    const head = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind:';
+    const tokens = 'bootstrapTokens: [{token: abcdef.0123456789abcdef}]';
+    site.machine.files.write('/join.yaml', `${head} ClusterConfiguration\n${field}\n---\n${head} InitConfiguration\n${tokens}\n`);
+    const machinePhases = 'preflight,certs,kubeconfig,etcd,control-plane,kubelet-start,wait-control-plane,kubelet-finalize';
+    const clusterPhases = 'upload-config,upload-certs,mark-control-plane,bootstrap-token,addon';
+    const { text } = await site.run(`init --config /join.yaml --skip-phases ${machinePhases},${clusterPhases}`);
+    expect(text.match(/kubeadm join \S+ --token \S+/g)).toEqual(
+      endpoints.map((each) => `kubeadm join ${each} --token abcdef.0123456789abcdef`),
+    );
+  });
+
   it('makes a missing certificate anew, for further names, and leaves the others alone', async () => {
     const { files } = site.machine;
     const others = files.readText(`${PKI}/front-proxy-client.crt`);

@@ -8,6 +8,14 @@ describe('kubeadm', () => {
     site = await controlPlane();
   });
 
+  it('gives a user a certificate for the validity period, or a token instead', async () => {
+    const { text } = await site.run('kubeconfig user --client-name=john --validity-period=48h');
+    const [certificate] = site.crypto.certificatesFromPem(atob(/client-certificate-data: (\S+)/.exec(text)![1]!));
+    expect(Math.round((certificate!.notAfterMs - certificate!.notBeforeMs) / 3_600_000)).toBe(48);
+    const withToken = await site.run('kubeconfig user --client-name=john --token=abc');
+    expect(parseAllDocuments(withToken.text)[0]!.toJS().users).toEqual([{ name: 'john', user: { token: 'abc' } }]);
+  });
+
   it('gives a further user a kubeconfig with a certificate in his groups', async () => {
     const { code, text } = await site.run('kubeconfig user --client-name=john --org=dev,ops');
     expect(code).toBe(0);
