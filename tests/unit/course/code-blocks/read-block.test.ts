@@ -1,6 +1,6 @@
 /** What code blocks hold, in the styles that courses use. */
 import { expect, test } from 'vitest';
-import { fileNameNear, fillPlaceholders, readBlock } from '#code-blocks';
+import { fileNameNear, fillPlaceholders, readBlock, valuesFor } from '#code-blocks';
 import { withinCpuSeconds } from '../../cpu-limit.ts';
 
 function commandsOf(...args: Parameters<typeof readBlock>): string[] {
@@ -145,6 +145,15 @@ test.each<[string, string[]]>([
   ['cat <<EOF>a\n<title><your name></title><br>\n [INPUT]\nEOF', ['<your name>']],
   ['sed "s/<name>/web/" a', []],
 ])('finds the placeholders of %j', (text, placeholders) => expect(readBlock(text)).toMatchObject({ placeholders }));
+
+test("a course's value fills its placeholder however that is spelled, and other placeholders stay", () => {
+  const values = valuesFor(['<pod-name>', 'POD_NAME', '<node>'], { 'pod name': 'web', other: 'x' });
+  expect(fillPlaceholders('kubectl get pod <pod-name> POD_NAME <node>', values)).toBe('kubectl get pod web web <node>');
+});
+
+test('a placeholder for a command takes several words', () => {
+  expect(fillPlaceholders('kubectl exec web -- <command>', new Map([['<command>', 'ls -l']]))).toBe('kubectl exec web -- ls -l');
+});
 
 test('a value stays text wherever it goes', () => {
   expect(fillPlaceholders(`echo <a> '<a>' "<a>"`, new Map([['<a>', `it's $&`]]))).toBe(

@@ -1,5 +1,5 @@
 /** The runner on a scripted shell and clock. The adapters' tests run it on a real shell. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { CommandRunner, isPodStarting, TICK_MS, type Pod, type RunnerShell, type TrackedCommand } from '#runner';
 
 type Options = Partial<ConstructorParameters<typeof CommandRunner<RunnerShell>>[0]>;
@@ -157,4 +157,60 @@ test('a command that is held back keeps the later ones waiting, until it is canc
   runner.cancel('a');
   pass(1_000);
   expect([runner.openBlocks, lines()]).toEqual([0, ['echo b']]);
+});
+
+test("a block continues after a failure, and ends with the first failed command's exit code", async () => {
+  const failed: string[] = [];
+  const exitCodes: Record<string, number> = { a: 0, b: 2, c: 3, d: 0 };
+  const { runner, lines, states, pass } = openRunner({ onFailure: ({ line }) => failed.push(line) }, (line) => ({
+    exitCode: exitCodes[line],
+  }));
+  const result = runner.add(['a', 'b', 'c', 'd']);
+  pass(1_000);
+  expect([lines(), failed, states]).toEqual([['a', 'b', 'c', 'd'], ['b'], ['queued', 'running', 'failed']]);
+  expect(await result).toEqual({ exitCode: 2 });
+});
+
+test('a watch that Ctrl+C ends counts as stopped', () => {
+  const { runner, states, pass } = openRunner({}, () => ({ exitCode: 130 }));
+  void runner.add(['kubectl get pods -w']);
+  pass(1_000);
+  expect(states).toEqual(['queued', 'running', 'stopped']);
+});
+
+test.each([
+  ['first', ['sleep 9', '^C'], ['pwd']],
+  ['second', ['sleep 9'], ['ls']],
+  [undefined, ['sleep 9', '^C'], []],
+])('stopping the block %s types %j and leaves %j waiting', (id, typed, waiting) => {
+  const { runner, lines, pass } = openRunner({}, () => ({ isRunning: true }));
+  void runner.add(['sleep 9', 'ls'], 'first');
+  void runner.add(['pwd'], 'second');
+  pass(1_000);
+  runner.interrupt(id);
+  expect([lines(), runner.waiting]).toEqual([typed, waiting]);
+});
+
+test.each<[string, Partial<TrackedCommand>, number]>([
+  ['an editor', { isFullScreen: true }, 1],
+  ['a question', { written: 'Continue? [y/N] ' }, 1],
+  ['a login with no more commands', { hasLoggedIn: true }, 1],
+  ['a slow command', { written: 'Waiting...\r\n' }, 0],
+])('%s with %j is handed to the user %i times', (_name, command, count) => {
+  const onInteractive = vi.fn();
+  const { runner, pass } = openRunner({ onInteractive }, () => ({ isRunning: true, ...command }));
+  void runner.add(['a']);
+  pass(2_000);
+  expect(onInteractive).toHaveBeenCalledTimes(count);
+});
+
+test.each([
+  ['kubectl port-forward svc/web 8080:80', []],
+  ['sleep 9', ['sleep 9']],
+])('running %s again while it runs leaves %j waiting', (line, waiting) => {
+  const { runner, lines, pass } = openRunner({}, () => ({ isRunning: true }));
+  void runner.add([line]);
+  void runner.add([line]);
+  pass(1_000);
+  expect([lines(), runner.waiting]).toEqual([[line], waiting]);
 });

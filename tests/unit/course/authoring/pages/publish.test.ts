@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { zipEntries } from '#stdlib/zip';
 import { filesOf } from '../../../../../scripts/site-files.mjs';
 import { tabernetes } from '../../../scripts/command/tabernetes.ts';
-import { folderWith, hasLinks, KUBECONFIG, LESSON, writeFiles } from '../course-folder.ts';
+import { folderWith, hasLinks, KUBECONFIG, LESSON, TASK, writeFiles } from '../course-folder.ts';
 
 const PNG = Buffer.from([0x89, 0x50, 0, 0]);
 const run = (folder: string, ...options: string[]): Promise<string> =>
@@ -181,4 +181,60 @@ test('the summary says when the ID comes from an origin on disk', async () => {
   const folder = folderWith({ 'a.md': '' });
   for (const command of ['init -q', 'add .', 'remote add origin /mirror/repo']) execFileSync('git', command.split(' '), { cwd: folder });
   expect((await build(folder)).output).toContain("Course ID: repo-6517c91f (from the last name in the path of Git's origin");
+});
+
+test('a link keeps the heading or the place that it names, and a missing heading gets a warning', async () => {
+  const targets = ['setup.md#clean-up', 'setup.md#step-1-install', 'setup.md#gone', 'slides.pdf#page=2', 't.md', 'tabernetes/?speed=2'];
+  const { part, output } = await build(
+    folderWith({
+      'a.md': targets.map((target) => `[x](${target})`).join('\n'),
+      'setup.md': '# Setup\n## Step 1 - Install\n## Clean up',
+      'slides.pdf': PNG,
+      't.md': TASK,
+    }),
+  );
+  expect(urlsIn(part('a.html', 'article'))).toEqual([
+    'setup.html#clean-up',
+    'setup.html#step-1---install',
+    'setup.html',
+    'slides.pdf#page=2',
+    'tabernetes/?task=t.md',
+    'tabernetes/?speed=2',
+  ]);
+  expect(output.match(/\S+ broken link.*/g)).toEqual(['a.md:3: broken link: setup.md has no such heading']);
+});
+
+test("a page's frame has its headings, the contents by folder, and the ways to the home page and the lab", async () => {
+  const { part } = await build(
+    folderWith({
+      'README.md': '# Course',
+      'day-1/a.md': '# Pods\n## Create\n### With YAML\n#### Details\n## Delete',
+      'day-1/README.md': '# Monday',
+      'day-2/a.md': '# Jobs',
+      'day-2/b.md': '# CronJobs',
+      'l.md': LESSON,
+    }),
+  );
+  const page = 'day-1/a.html';
+  expect(part(page, 'header')).toMatch(/class="home" href="\.\.\/">Course<.*class="lab" href="\.\.\/tabernetes\/"/);
+  expect(part(page, 'nav class="headings').match(/<li.*?<\/li>/g)).toEqual([
+    '<li><a href="#create">Create</a></li>',
+    '<li class="inner"><a href="#with-yaml">With YAML</a></li>',
+    '<li><a href="#delete">Delete</a></li>',
+  ]);
+  const contents = part(page, 'nav class="contents');
+  expect(urlsIn(contents)).toEqual(['../', './', 'a.html', '../day-2/a.html', '../day-2/b.html', '../tabernetes/?lesson=l.md']);
+  expect(contents.match(/(?<=<details open><summary>)Day \d/g)).toEqual(['Day 1', 'Day 2']);
+  expect(contents.match(/href="[^"]*" aria-current/g)).toEqual(['href="a.html" aria-current']);
+  expect(part(page, 'nav class="neighbors').match(/rel="\w+" href="[^"]*"/g)).toEqual([
+    'rel="prev" href="./"',
+    'rel="next" href="../day-2/a.html"',
+  ]);
+  expect(urlsIn(part('day-2/b.html', 'nav class="neighbors'))).toEqual(['a.html']);
+});
+
+test('a linked folder lists its own files and subfolders, and a file is shown with its text', async () => {
+  const { part } = await build(folderWith({ 'a.md': '[x](k8s)', 'k8s/notes.txt': 'a < b', 'k8s/more/b.txt': '', 'k8s-old/c.txt': '' }));
+  expect(urlsIn(part('k8s/index.html', 'article')).sort()).toEqual(['more/', 'notes.txt.html']);
+  expect(part('k8s/notes.txt.html', 'code')).toContain('>a &#60; b\n<');
 });

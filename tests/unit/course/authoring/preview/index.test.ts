@@ -30,6 +30,7 @@ test('it serves only what a build would publish, and only to this computer', asy
     config: KUBECONFIG,
     'a/README.md': '# Hi',
     'a.html': '',
+    'a/map.jpg': 'picture',
     'l.md': LESSON,
   });
   expect(url).toMatch(/^http:\/\/127\.0\.0\.1:/);
@@ -39,6 +40,8 @@ test('it serves only what a build would publish, and only to this computer', asy
   expect(await request('/a')).toBe('302 /a/ ');
   expect(await request('/')).toMatch(/class="listing".*href="a\/">Hi<.*href="_lab\/\?lesson=l\.md">Pods</s);
   expect(await request('/a.html')).toMatch(/^200 text\/plain/);
+  expect(await request('/a/map.jpg')).toBe('200 image/jpeg picture');
+  expect(await request('/?speed=2')).toBe('302 /_lab/?speed=2 ');
   expect(await request('/l.md')).toBe('302 /_lab/?lesson=l.md ');
   expect(await request('/_lab/page/a.js')).toMatch(/^200.* page$/);
   expect(await request('/_lab/')).not.toContain('manifest');

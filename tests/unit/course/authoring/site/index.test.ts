@@ -86,3 +86,26 @@ test('a build prints what it publishes, and writes nothing after a mistake', asy
   expect(await tabernetes('build', folder, '--out', folder)).toContain('contains the course');
   expect(await tabernetes('build', folder, '--out', out)).toMatch(/directory:\n {2}web.yaml\n.*a.md.*Left out.*\.env \(hidden\)/s);
 });
+
+test("course.yaml's settings reach the lab and live.js, and a script stays executable", async () => {
+  const settings = [
+    'cluster: { controlPlanes: 3, workers: 1, addons: [ingress], extraArgs: { kube-apiserver: { v: 4 } } }',
+    'servicesOnLocalhost: true',
+    'builtInContent: false',
+    'repository: https://github.com/ada/course',
+    'values: { name: web, port: 80 }',
+  ];
+  const site = await build(folderWith({ 'course.yaml': settings.join('\n'), 'run.sh': '#!/bin/sh', 'web.yaml': '' }), 'out');
+  expect(manifestOf(site['index.html'])).toMatchObject({
+    cluster: { controlPlanes: 3, workers: 1, addons: ['ingress'], extraArgs: { 'kube-apiserver': { v: '4' } } },
+    servicesOnLocalhost: true,
+    builtInContent: false,
+    repository: { url: 'https://github.com/ada/course' },
+    executables: ['run.sh'],
+  });
+  const window = { report: vi.fn() };
+  runInNewContext(String(site['live.js']), window);
+  expect(window.report.mock.calls[0]![0].values).toEqual({ name: 'web', port: '80' });
+  const plain = await build(folderWith({ 'web.yaml': '' }), 'out');
+  expect(manifestOf(plain['index.html'])).toMatchObject({ servicesOnLocalhost: false, builtInContent: true });
+});
