@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonAfter, type LessonHead, type Part } from '#lessons';
+import { coreLessons, lessonAfter, type LessonHead, type Part } from '#lessons';
 
 const head = (id: string, part: Part, core?: number) => ({ id, part, core }) as LessonHead;
 const HEADS = [
@@ -20,4 +20,11 @@ test.each([
   ['advanced lessons come last', 'o1', ['a1', 'a2', 'b1', 'b2'], 'advanced'],
 ])('%s', (_name, id, done: readonly string[], next) => {
   expect(lessonAfter(HEADS, id, (each) => done.includes(each))?.id).toBe(next);
+});
+
+test('a track goes by its numbers, and continues after the open lesson before it returns to a skipped one', () => {
+  const heads = [head('b3', 'basics', 3), head('b1', 'basics', 1), head('b2', 'basics', 2)];
+  expect(coreLessons(heads).map(({ id }) => id)).toEqual(['b1', 'b2', 'b3']);
+  expect(lessonAfter(heads, 'b2', () => false)?.id).toBe('b3');
+  expect(lessonAfter(heads, 'b2', (id) => id !== 'b2')).toBeUndefined();
 });

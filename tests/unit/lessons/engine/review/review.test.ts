@@ -75,3 +75,16 @@ test('a question that is missed again before it is due comes back sooner', async
   await review.miss('quiz/raft');
   expect(dueMs() - state.nowMs).toBeLessThan(4 * DAY_MS);
 });
+
+test("the misses of a lesson's latest attempt are due ten minutes after it, and a course without built-in lessons hides them", () => {
+  const { state, open } = device();
+  const latest = { seed: 1, passed: [step('a', true), step('b', false), step('b', false)] };
+  state.progress().merge({ lessons: [['one', { ...progress(step('b', false), step('a', true), step('a', true)), latest }]] });
+  state.nowMs += DAY_MS;
+  open().collect();
+  const card = { atMs: START_MS, dueMs: START_MS + 600_000 };
+  expect(Object.fromEntries(open().cards)).toEqual({ 'lesson/one/2': card, 'lesson/one/3': card });
+  const question = { ask: 'Why?', right: 'So', wrong: [], why: '', lesson: 'Own' };
+  open().add([['lesson/own.md/1', START_MS, question]]);
+  expect([...new Review(state.progress(), () => START_MS, false).cards.keys()]).toEqual(['lesson/own.md/1']);
+});
