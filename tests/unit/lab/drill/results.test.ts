@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Gaps, resultOf, type Period } from '../../../../src/lab/drill/results.ts';
+import { Gaps, hasBeenServed, isServed, resultOf, worstOf, type Period } from '../../../../src/lab/drill/results.ts';
 
 /** Makes consecutive periods from each state and the second at which it ends. */
 const periods = (...ends: (readonly [Period['state'], number])[]): Period[] =>
@@ -32,4 +32,22 @@ test.each([
   gaps.open(2_000);
   if (closedMs) gaps.close(closedMs);
   expect(gaps.result(0, 600_000)).toEqual({ outcome, seconds });
+});
+
+test('the worst result has the worst outcome, and then the most seconds', () => {
+  const results = [
+    { outcome: 'ok', seconds: 0 },
+    { outcome: 'degraded', seconds: 300 },
+    { outcome: 'recovered', seconds: 5 },
+    { outcome: 'recovered', seconds: 40 },
+    { outcome: 'down', seconds: 1 },
+  ] as const;
+  for (const [at, worst] of results.entries()) expect(worstOf(results.slice(0, at + 1))).toEqual(worst);
+  expect(worstOf(results.toReversed())).toEqual({ outcome: 'down', seconds: 1 });
+});
+
+test('only the latest period says whether visitors are served, and for how long', () => {
+  const recovered = periods(['ok', 100], ['failing', 110], ['ok', 115]);
+  expect([isServed(recovered), isServed(recovered.slice(0, 2))]).toEqual([true, false]);
+  expect([hasBeenServed(recovered, 5_000), hasBeenServed(recovered, 6_000)]).toEqual([true, false]);
 });

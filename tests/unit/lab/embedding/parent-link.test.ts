@@ -2,9 +2,11 @@
 // @covers src/lab/bridge/lab-calls.ts
 import { describe, expect, test, vi } from 'vitest';
 import type { Lab } from '#lab';
+import { createEvents } from '../../../../src/lab/api/events.ts';
 import { readAllowedOrigins } from '../../../../src/lab/embedding/allowed-origins.ts';
 import { methods, type FramedPage } from '../../../../src/lab/embedding/methods.ts';
 import { ParentLink, type LinkOptions } from '../../../../src/lab/embedding/parent-link.ts';
+import { flushPromises } from '../flush-promises.ts';
 
 const LISTED = 'https://course.example.org';
 const STRANGER = 'https://other.example.org';
@@ -115,4 +117,29 @@ describe('a message', () => {
     expect(run).toHaveBeenCalledTimes(64);
     expect((await call('run', 'date')).result).toBe('ran');
   });
+});
+
+test('a parent gets each event that it has subscribed to once, until it unsubscribes', async () => {
+  const events = createEvents();
+  const { call, posted } = linkTo(LISTED, { page: { lab: async () => events as unknown as Lab } as FramedPage });
+  for (const name of ['faults', 'change', 'change']) await call('on', name);
+  await call('off', 'faults');
+  events.emit('faults', []);
+  events.emit('snapshots', []);
+  events.emit('change', {});
+  await flushPromises();
+  expect(posted.flatMap(([{ event }]) => event ?? [])).toEqual(['change']);
+});
+
+test('a parent that is not listed still hears of progress, checks and grades', async () => {
+  const { link, posted } = linkTo(STRANGER);
+  const names = ['ready', 'resize', 'progress', 'stepChanged', 'check', 'lesson', 'lessonCompleted', 'taskGraded'] as const;
+  for (const name of [...names, 'stateSnapshot' as const]) link.emit(name, {} as never);
+  await flushPromises();
+  expect(posted.map(([{ event }]) => event)).toEqual(names);
+});
+
+test('embed.json may list several origins, with a port, capitals or a final slash', () => {
+  const allowedOrigins = ['https://Course.example.org/', 'http://localhost:8000'];
+  expect(readAllowedOrigins(JSON.stringify({ allowedOrigins }))).toEqual([LISTED, 'http://localhost:8000']);
 });

@@ -45,6 +45,23 @@ describe('a topology', () => {
     expect(facts('stacked', 3, 0, 1).survives.zone).toBe(false);
   });
 
+  it.each([
+    ['stacked', 1, 0, 0, ['Losing the control plane node stops all changes. Running pods keep running.']],
+    ['stacked', 2, 0, 1, ['Losing one of 2 control plane nodes costs etcd its quorum.', '2 members survive no more losses than 1.']],
+    ['stacked', 3, 0, 2, []],
+    ['external', 2, 1, 2, ['Losing the etcd host stops the API.']],
+    ['external', 3, 3, 5, []],
+  ] as const)(
+    '%s with %d control plane nodes (and %d members) takes %d more machines, and names its weaknesses',
+    (topology, controlPlanes, members, more, weaknesses) => {
+      expect(facts(topology, controlPlanes, members, 1)).toMatchObject({
+        machinesForAvailability: more,
+        survives: { workers: 2 },
+        weaknesses: [expect.stringContaining('The load balancer'), ...weaknesses],
+      });
+    },
+  );
+
   it('says that an even number of members buys nothing', () => {
     expect(facts('stacked', 4).weaknesses).toContain('4 members survive no more losses than 3.');
     expect(facts('stacked', 3).weaknesses.join()).not.toContain('no more losses');

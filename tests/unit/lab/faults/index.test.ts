@@ -86,6 +86,20 @@ describe('faults of machines and components', () => {
     expect(offered('freeze-machine', { machine })).toEqual(titles);
   });
 
+  it.each([
+    ['a', ['Power off', 'Repair disk', 'Make disk read-only', 'Repair disk', 'Correct the clock', 'Restore network']],
+    ['b', ['Power off', 'Fill disk', 'Make disk read-only', 'Skew the clock', 'Isolate machine', 'Restore network']],
+  ])('with faults on a, which is isolated from b and c, the machine %s offers %j', (name, titles) => {
+    const cut = ['ab', 'ba', 'ac', 'ca'].map(([from, to]) => ({ kind: 'link', from, to, fault: { down: true } }));
+    const present = [...cut, { kind: 'disk', machine: 'a', fault: 'full' }, { kind: 'clock', machine: 'a', skewMs: 1 }];
+    const context = { machine: { name, power: 'on', state: 'up' }, machines: ['a', 'b', 'c'], faults: present };
+    expect(offered('power-off full-disk read-only-disk skew-clock isolate', context)).toEqual(titles);
+  });
+
+  it('a machine that is off can only be powered on', () => {
+    expect(offered('power-off full-disk skew-clock', { machine: { power: 'off', state: 'off' } })).toEqual(['Power on']);
+  });
+
   it('a disk fault or a noisy client that is present offers only its remedy', () => {
     const present = [{ kind: 'disk', machine: 'a', fault: 'full' }, { kind: 'client' }];
     const machine = { name: 'a', power: 'on', state: 'up' };

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { memoryStore, type Lab } from '#lab';
 import { SNAPSHOT_LIMITS } from '../../../../src/lab/snapshots/snapshot-store.ts';
 import type { FakeDataCentre } from '../fake-data-centre.ts';
-import { contents, EARLIER, LATER, open, takenAndChanged } from './fake-disks.ts';
+import { contents, EARLIER, LATER, open, takenAndChanged, writeAll } from './fake-disks.ts';
 
 const MEBIBYTE = 1024 ** 2;
 const idsOf = async (lab: Lab): Promise<string[]> => (await lab.snapshots.list()).map(({ id }) => id);
@@ -73,6 +73,35 @@ describe('a named snapshot', () => {
     await lab.snapshots.remove(second.id);
     lab.close();
     expect(await (await open(store, dataCentre)).lab.snapshots.list()).toEqual([snapshot, third]);
+  });
+
+  test('among several has its own disks after a reload, and restoring it keeps the others', async () => {
+    const store = memoryStore();
+    const first = await open(store);
+    const names = ['one', 'two', 'x'.repeat(100)];
+    for (const name of names) {
+      writeAll(first.dataCentre, name);
+      await first.lab.snapshots.take(name);
+    }
+    first.lab.close();
+
+    const { lab, dataCentre } = await open(store, first.dataCentre);
+    const ids = await idsOf(lab);
+    const restored: string[] = [];
+    lab.on('restore', ({ name }) => restored.push(name));
+    for (const at of [1, 2, 0]) {
+      await lab.snapshots.restore(ids[at]!);
+      expect([contents(dataCentre)[0], restored.at(-1)]).toEqual([`control-plane: ${names[at]}`, names[at]]);
+    }
+    const announced: string[][] = [];
+    lab.on('snapshots', (list) => announced.push(list.map(({ name }) => name)));
+    await lab.snapshots.remove(ids[2]!);
+    await lab.snapshots.take(' four ');
+    expect(announced).toEqual([
+      ['one', 'two'],
+      ['one', 'two', 'four'],
+    ]);
+    expect((await store.load())?.snapshots?.map(({ name }) => name)).toEqual(['one', 'two', 'four']);
   });
 
   test('is refused whole where it cannot be stored', async () => {

@@ -45,3 +45,19 @@ describe('a machine that is added', () => {
     expect(whyNotAdded({ role: 'worker' }, full, spec())).toContain(`${MAX_MACHINES} that one tab can run`);
   });
 });
+
+it("a new cluster numbers each role's machines and addresses, and spreads them over the zones in turn", () => {
+  const plan = planMachines(spec({ topology: 'external', controlPlanes: 2, etcdMembers: 1, workers: 3, zones: 2, hosts: ['b', 'a'] }));
+  expect(plan.map(({ name, role, address, zone }) => `${name} ${role} ${address} ${zone}`)).toEqual([
+    'load-balancer load-balancer 10.0.0.10 zone-a',
+    'control-plane-1 control-plane 10.0.0.11 zone-a',
+    'control-plane-2 control-plane 10.0.0.12 zone-b',
+    'etcd-1 etcd 10.0.0.31 zone-a',
+    'worker-1 worker 10.0.0.41 zone-a',
+    'worker-2 worker 10.0.0.42 zone-b',
+    'worker-3 worker 10.0.0.43 zone-a',
+    'b host 10.0.0.101 zone-a',
+    'a host 10.0.0.102 zone-b',
+    'workstation workstation 10.0.0.5 zone-a',
+  ]);
+});

@@ -4,6 +4,11 @@ import { whySpecInvalid } from '../../../../src/lab/spec/validation.ts';
 
 test.each<[object, string[]]>([
   [{}, []],
+  [{ topology: 'external', controlPlanes: 5, etcdMembers: 5, zones: 9, podStartMs: 5_000 }, []],
+  [{ workers: 57, zones: 1 }, []],
+  [{ workers: 58 }, ['a lab of 61 machines is more than the 60 that one tab can run']],
+  [{ workerSize: { cpus: 0, memoryBytes: 512 * 1024 ** 2 } }, ['workerSize.cpus: 0 is not a number from 1 to 256']],
+  [{ hosts: ['worker-1'] }, ['hosts: a machine named worker-1 already exists']],
   [{ controlPlanes: 6, zones: 0 }, ['controlPlanes: 6 is not a number from 1 to 5', 'zones: 0 is not a number from 1 to 9']],
   [{ topology: 'ring' }, ['topology: "ring" is neither "stacked" nor "external"']],
   [{ topology: 'external', etcdMembers: 0 }, ['etcdMembers: 0 is not a number from 1 to 5']],

@@ -83,3 +83,13 @@ describe('the wall clock', () => {
     expect((await openFake({ store })).lab.time.now).toBe(5_000_000);
   });
 });
+
+it('takes a rate of 0, or from 0.05 to 60, and keeps its rate after any other', async () => {
+  const { lab, dataCentre } = await opened();
+  for (const rate of [0, 60, 0.05]) {
+    await lab.time.setRate(rate);
+    expect([lab.time.rate, dataCentre.rate]).toEqual([rate, rate]);
+  }
+  for (const rate of [0.04, 61, -1, NaN]) await expect(lab.time.setRate(rate)).rejects.toThrow('from 0.05 to 60');
+  expect(lab.time.rate).toBe(0.05);
+});
