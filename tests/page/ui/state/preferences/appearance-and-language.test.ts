@@ -190,4 +190,18 @@ describe('the page', () => {
     expect(await looks()).toBe('normal');
     await page.emulateMedia({ contrast: null });
   });
+
+  test('takes the theme that its reader chooses, and remembers it unless the URL names another', async () => {
+    await visitAgain();
+    const theme = () => expect.poll(() => page.evaluate(() => document.documentElement.dataset['theme']));
+    await open();
+    await theme().toBe('light');
+    await page.getByRole('button', { name: 'Appearance and language' }).click();
+    await page.getByRole('radio', { name: 'Dark' }).check();
+    await theme().toBe('dark');
+    await open();
+    await theme().toBe('dark');
+    await open('?theme=light');
+    await theme().toBe('light');
+  });
 });

@@ -2,9 +2,40 @@
 // @covers src/ui/app/shell/exam-bar.svelte
 // @covers src/ui/i18n/en/exam.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { taskHeads } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+
+/** Networking has the lowest share of its points. It has neither the fewest points nor the most lost ones, and isn't listed first or last. */
+const FAILED_EXAM = {
+  kind: 'short',
+  startedMs: 1_000,
+  endedMs: 751_000,
+  at: 0,
+  items: [
+    { id: 'grow-and-protect-a-volume', group: 'storage', weight: 8, points: 4, of: 4, seed: 0, isBegun: true },
+    { id: 'deployment-with-probe', group: 'workloads', weight: 12, points: 5, of: 8, seed: 3, isBegun: true },
+    { id: 'route-by-path', group: 'networking', weight: 30, points: 2, of: 5, seed: 0, isBegun: true },
+    { id: 'crash-loop', group: 'troubleshooting', weight: 50, points: 1, of: 2, seed: 0, isBegun: true },
+  ],
+};
+
+/** Four of six answers are right, which is just enough. */
+const PASSED_TEST = {
+  kind: 'architecture',
+  startedMs: 2_000,
+  endedMs: 62_000,
+  at: 0,
+  items: [
+    { id: 'raft', group: 'availability', points: 1, choice: 'consensus' },
+    { id: 'five-members', group: 'availability', points: 0, choice: 'three' },
+    { id: 'leader-fails', group: 'availability', points: 0 },
+    { id: 'runtime-interface', group: 'nodes', points: 1, choice: 'cri' },
+    { id: 'no-dns', group: 'nodes', points: 1, choice: 'names' },
+    { id: 'clients', group: 'control-plane', points: 1, choice: 'rest' },
+  ].map((item) => ({ ...item, weight: 100 / 6, of: 1, seed: 0 })),
+};
 
 describe('mock exams', () => {
   let open: LabPage;
@@ -31,6 +62,27 @@ describe('mock exams', () => {
     await button('End and grade').click();
   }
 
+  const lines = (selector: string) =>
+    expect.poll(async () => (await part(selector).allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim()));
+
+  /** Saves records as another tab would. */
+  const store = (name: string, records: object) =>
+    open.page.evaluate(
+      ([key, newValue]) => {
+        localStorage.setItem(`${key}@${location.pathname}`, newValue);
+        dispatchEvent(new StorageEvent('storage', { newValue }));
+      },
+      [`tabernetes-${name}`, JSON.stringify({ format: 2, [name]: records })] as const,
+    );
+
+  /** Opens an earlier exam's result from the list in Practice. */
+  async function openResult(name: RegExp): Promise<void> {
+    await store('exams', { 1000: FAILED_EXAM, 2000: PASSED_TEST });
+    await open.page.evaluate(() => void (location.hash = 'practice'));
+    await part('.practice').getByText('Your results').click();
+    await part('.practice details p').filter({ hasText: name }).getByRole('button').click();
+  }
+
   beforeAll(async () => {
     open = await openLab(`${SMALL}#practice`, { viewport: { width: 1280, height: 720 } });
     await open.ready();
@@ -45,6 +97,7 @@ describe('mock exams', () => {
     expect(await part('nav.views button').allInnerTexts()).toEqual(['Practice', 'Files', 'Help']);
     expect(await part(':is(.status, .time, aside, [data-checks])').count()).toBe(0);
     await open.sh('echo first > notes.txt');
+    await says('.lesson-column .chips').toMatch(/Weight: [1-9]\d?%$/);
     await button('Flag for later').click();
     await button('Next task').click();
     await says('.lesson-column .head b').toMatch(/^Task 2 of/);
@@ -96,11 +149,82 @@ describe('mock exams', () => {
     await open.reload();
     await says('.exam .home-card b').toMatch(/^Question 2 of/);
     expect(await part('.exam [data-choice]').last().isChecked()).toBe(true);
+    await says('[role=timer]').toMatch(/^(30:00|2\d:\d\d)$/);
+    await button('Previous').click();
+    await says('.exam .home-card b').toMatch(/^Question 1 of/);
+    expect([await part('.exam [data-choice]').first().isChecked(), await button('Previous').isDisabled()]).toEqual([true, true]);
+    await button('Question 22 of 22').click();
+    await says('.exam .home-card b').toMatch(/^Question 22 of/);
+    expect(await button('Next question').count()).toBe(0);
+    await button('Flag for later').click();
+    await button('End exam…').click();
+    await says('dialog').toMatch(/Not answered yet: 3, 4, [\d, ]*21, 22\s+Flagged: 22\s/);
+    await button('Cancel').click();
     await end();
     await says('[data-score]').toContain('Not passed');
     await says('details[open]').toContain('Correct answer:');
     const saved = await storedText(open.page, 'tabernetes-quizzes');
     expect(saved?.match(/isRight/g)).toHaveLength(2);
+    expect(open.errors).toEqual([]);
+  });
+
+  test('a result shows the points of each domain, and leads to an unsolved task of the weakest one', async () => {
+    const tasks = await taskHeads();
+    const [solved, unsolved] = tasks.filter(({ domain }) => domain === 'networking');
+    const query = () => expect.poll(() => Object.fromEntries(new URL(open.page.url()).searchParams));
+    const full = { points: 4, of: 4 };
+    await store('tasks', { [solved!.id]: { seed: 0, attempts: 1, first: full, best: full, hints: 0, atMs: 1 } });
+    await openResult(/Short exam.*52% · Not passed/s);
+    await says('.score').toMatch(/Short exam · 13 min\s+52%\s+Not passed/);
+    await lines('.score .group').toEqual([
+      'Troubleshooting 25/50',
+      'Services & Networking · weakest 12/30',
+      'Workloads & Scheduling 7.5/12',
+      'Storage 8/8',
+    ]);
+    await lines('[data-item] > summary').toEqual([
+      '2 Create a Deployment with a probe Workloads & Scheduling 5 of 8',
+      '3 Route two paths with an Ingress Services & Networking 2 of 5',
+      '4 End a crash loop Troubleshooting 1 of 2',
+    ]);
+    await says('details[open] .notice').toContain('This task couldn’t be graded.');
+    await part('.items').getByText('All 4').click();
+    await says('[data-item] > summary').toMatch(/^1\s+Expand a volume/);
+    await button('Practice weakest domain').click();
+    await query().toMatchObject({ task: unsolved!.id });
+    await working();
+
+    await openResult(/Short exam.*52%/s);
+    await button('Retry this task').click();
+    await query().toMatchObject({ task: 'deployment-with-probe', seed: '3' });
+    await part('.task-column[data-phase=working]').getByText('Create a Deployment with a probe').waitFor();
+    await part('[data-does=grade]').click();
+    await part('[data-does=next-task]').click();
+    await query().toMatchObject({ task: tasks[tasks.findIndex(({ id }) => id === 'deployment-with-probe') + 1]!.id });
+    await working();
+    await open.page.evaluate(() => lab.practice.close());
+    await part('.practice').waitFor();
+    expect(open.errors).toEqual([]);
+  });
+
+  test('a test’s result counts questions and shows each miss, and a new exam is discarded only after a question', async () => {
+    await openResult(/Architecture test.*66% · Passed/s);
+    await says('[data-score]').toMatch(/^66%\s+Passed/);
+    await lines('.score .group').toEqual(['High availability · weakest 1/3', 'Nodes and networking 2/2', 'The control plane 1/1']);
+    await says('[data-item=five-members]').toMatch(/Your answer: Three\s+Correct answer: Two\./);
+    await part('[data-item=leader-fails] > summary').click();
+    await says('[data-item=leader-fails]').toContain('You didn’t answer this question.');
+    await button('New exam').click();
+    await says('.exam .home-card b').toMatch(/^Question 1 of 22/);
+    await open.page.evaluate(() => void (location.hash = 'practice'));
+    await button('Discard exam…').click();
+    await button('Cancel').click();
+    await button('Continue exam').click();
+    await says('.exam .home-card b').toMatch(/^Question 1 of 22/);
+    await open.page.evaluate(() => void (location.hash = 'practice'));
+    await button('Discard exam…').click();
+    await button('Discard').click();
+    await part('[data-exam=architecture]').waitFor();
     expect(open.errors).toEqual([]);
   });
 });

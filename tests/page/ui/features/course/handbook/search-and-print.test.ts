@@ -52,3 +52,37 @@ test('Help leads to the handbook, which prints whole and alone', async () => {
   expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
   await open.page.emulateMedia({ media: 'screen' });
 });
+
+test('a handbook page leads to the next one, and returns when a search is cleared', async () => {
+  await go('handbook/etcd');
+  await says('.handbook-next').toBe('Next: High availability');
+  await part('.handbook-next a').click();
+  await says('.handbook h2').toBe('High availability');
+  await says('.handbook nav [aria-current=page]').toBe('High availability');
+  await open.page.getByRole('searchbox').fill('xylophone');
+  await says('.handbook h2').toBe('No results for “xylophone”');
+  await open.page.getByRole('searchbox').fill('');
+  await says('.handbook h2').toBe('High availability');
+  await go('handbook/nowhere');
+  await says('.handbook article').toMatch(/^That page doesn’t exist.*\s+The cluster\s/);
+});
+
+test('the glossary is in alphabetical order, and a term leads to its section', async () => {
+  await go('handbook/glossary/quorum');
+  await says('.handbook .named dt').toMatch(/^quorum$/i);
+  expect((await part('.handbook dt').allInnerTexts()).join()).toMatch(/API server.*etcd.*kubelet.*Service/i);
+  await part('.handbook .named').getByRole('link', { name: 'Read more' }).click();
+  await says('.handbook h3:focus').toBe('Quorum');
+});
+
+test('a guide’s menu goes to a section, and its buttons list all guides and close it', async () => {
+  await go('help');
+  await open.page.getByRole('link', { name: 'User guide' }).click();
+  await open.page.getByLabel('Sections of this guide').selectOption({ label: 'Mock exams' });
+  await expect.poll(async () => (await part('.guide [data-place$="/mock-exams"]').boundingBox())?.y).toBeLessThan(120);
+  await part('.guide').getByRole('button', { name: 'Guides' }).click();
+  await part('section.help').waitFor();
+  await open.page.getByRole('button', { name: 'Close the guide' }).click();
+  await part('.guide').waitFor({ state: 'detached' });
+  expect(new URL(open.page.url()).hash).toBe('#help');
+});
