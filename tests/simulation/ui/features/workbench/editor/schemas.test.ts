@@ -1,9 +1,13 @@
 /** The editor's checks and suggestions, against the OpenAPI documents of a running cluster. */
+// @covers src/ui/features/inspect/dashboard/resources.ts
+// @covers src/ui/features/inspect/dashboard/skeletons.ts
 // @covers src/ui/i18n/en/editor.ts
 // @covers src/ui/i18n/message-ref.ts
 import { Text } from '@codemirror/state';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeYaml } from '#stdlib/yaml';
+import { RESOURCE_GROUPS, resourceOf } from '../../../../../../src/ui/features/inspect/dashboard/resources.ts';
+import { skeletonOf } from '../../../../../../src/ui/features/inspect/dashboard/skeletons.ts';
 import { FileChecker } from '../../../../../../src/ui/features/workbench/editor/check/file.ts';
 import { SchemaCatalog } from '../../../../../../src/ui/features/workbench/editor/schema/catalog.ts';
 import { suggestionsAt } from '../../../../../../src/ui/features/workbench/editor/schema/suggestions.ts';
@@ -163,6 +167,22 @@ describe('no false errors', () => {
     ['Windows line ends', `${pod('')}---\n${pod('')}`.replaceAll('\n', '\r\n')],
   ])('in %s', async (_, text) => {
     expect((await check(text)).errors).toEqual([]);
+  });
+});
+
+describe('the dashboard’s editor', () => {
+  test('has the path and the scope of each kind that the API server has', async () => {
+    const served = await student.sh('kubectl api-resources');
+    for (const { plural, root, isNamespaced, kind } of RESOURCE_GROUPS.flatMap(({ resources }) => resources))
+      expect(served).toMatch(new RegExp(`^${plural} .* ${root.replace(/^\/apis?\//, '')} +${isNamespaced} +${kind}$`, 'm'));
+  });
+
+  test('starts the common kinds from a text that the API server accepts', async () => {
+    const plurals = `pods deployments statefulsets daemonsets replicasets jobs cronjobs services ingresses configmaps secrets namespaces
+      persistentvolumeclaims roles clusterroles rolebindings resourcequotas poddisruptionbudgets networkpolicies`.split(/\s+/);
+    const text = plurals.map((plural) => skeletonOf(resourceOf(plural)!, 'default')).join('---\n');
+    const created = await student.sh(`kubectl create --dry-run=server -o name -f - <<'END'\n${text}END`);
+    expect(created.match(/\/example$/gm)).toHaveLength(19);
   });
 });
 

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { LogLines } from '../../../../../../src/ui/features/inspect/dashboard/log-lines.svelte.ts';
+import { expect, test, vi } from 'vitest';
+import { LogLines, sourceOf } from '../../../../../../src/ui/features/inspect/dashboard/log-lines.svelte.ts';
 
 test('a pod that comes or goes leaves the lines of the other pods in place', async () => {
   const requested: string[] = [];
@@ -17,4 +17,40 @@ test('a pod that comes or goes leaves the lines of the other pods in place', asy
   expect(shown()).toEqual(['kept started']);
   await expect.poll(shown).toEqual(['kept started', 'new started']);
   expect(requested).toEqual(['old', 'kept', 'new']);
+});
+
+test('the lines of several pods are merged by their time, even if one arrives in pieces', async () => {
+  const chunks = { a: ['T1 one\nT3 th', 'ree'], b: ['T2 two\nT4 four\n'] };
+  const fetch = async (path: unknown): Promise<Response> => {
+    const own = String(path).includes('/pods/a/') ? chunks.a : chunks.b;
+    const start = (stream: ReadableStreamDefaultController): void => {
+      for (const chunk of own) stream.enqueue(new TextEncoder().encode(chunk));
+      stream.close();
+    };
+    return new Response(new ReadableStream({ start }));
+  };
+  const log = new LogLines((flush) => ({ request: flush, cancel() {} }), fetch, { previous: false, sinceSeconds: 0 });
+  log.follow(['b', 'a'].map((pod) => ({ namespace: 'shop', pod })));
+  await expect.poll(() => log.lines.map(({ pod, text }) => `${pod} ${text}`)).toEqual(['a one', 'b two', 'a three', 'b four']);
+});
+
+test.each([
+  [false, 'follow=true'],
+  [true, 'previous=true'],
+])('with previous %s, a log is requested with %s', (previous, option) => {
+  const fetch = vi.fn(async () => new Response(''));
+  const log = new LogLines((flush) => ({ request: flush, cancel() {} }), fetch, { previous, sinceSeconds: 0 });
+  log.follow([{ namespace: 'shop', pod: 'web' }]);
+  expect(fetch).toHaveBeenCalledWith(`/api/v1/namespaces/shop/pods/web/log?timestamps=true&tailLines=200&${option}`, expect.anything());
+});
+
+test.each([
+  ['', undefined, 'app'],
+  ['', 'side', 'side'],
+  ['init', 'side', 'init'],
+  ['other', undefined, undefined],
+])('asked for %j, a pod whose default container is %s shows the log of %s', (wanted, annotated, container) => {
+  const metadata = { name: 'web', annotations: { 'kubectl.kubernetes.io/default-container': annotated } };
+  const spec = { initContainers: [{ name: 'init' }], containers: [{ name: 'app' }, { name: 'side' }] };
+  expect(sourceOf({ metadata, spec } as never, wanted)?.container).toBe(container);
 });

@@ -62,6 +62,12 @@ describe('rows of a table', () => {
   test.each([
     ['CrashLoopBackOff', 'bad'],
     ['NotReady', 'bad'],
+    ['OOMKilled', 'bad'],
+    ['Evicted', 'bad'],
+    ['Pending', 'waiting'],
+    ['Terminating', 'waiting'],
+    ['Ready,SchedulingDisabled', 'waiting'],
+    ['Bound', 'ok'],
     ['Ready', 'ok'],
     ['ContainerCreating', 'waiting'],
     ['Completed', 'plain'],
@@ -96,4 +102,26 @@ describe('rows of a table', () => {
     );
     expect(shown.map(({ name }) => name)).toEqual(['Name', 'Namespace', 'Ready', 'Status']);
   });
+});
+
+test('a filter matches a whole label', () => {
+  const labeled = ['web', 'web-2'].map((app) => ({ metadata: { name: app, labels: { app } }, cells: [] }));
+  expect(filterAndSort(labeled, columns, 'app=web', { column: 'Name', isDown: false })).toEqual([labeled[0]]);
+});
+
+test('events are ordered by when they were last seen, whenever their rows arrived', () => {
+  const event = (name: string, age: string, receivedMs: number) => ({ metadata: { name }, cells: [age], receivedMs });
+  const events = [event('a', '2m', 100_000), event('b', '5s', 40_000), event('c', '30s', 100_000)];
+  const sorted = filterAndSort(events, [column('Last Seen')], '', { column: 'Last Seen', isDown: false });
+  expect(sorted.map((each) => cellText(column('Last Seen'), 0, each, 100_000))).toEqual(['30s', '65s', '2m']);
+});
+
+test.each<[boolean, Record<string, boolean>, string[]]>([
+  [false, {}, ['Name', 'Age', 'Node']],
+  [true, {}, ['Name', 'Age', 'Node', 'Selector']],
+  [false, { Age: false, Selector: true }, ['Name', 'Node', 'Selector']],
+])('with wide %s and the choices %j, a roomy table has the columns %j', (isWide, chosen, expected) => {
+  const all = [column('Name'), column('Age'), column('Node', 1), column('Selector', 1)];
+  const placed = layOutColumns(all, [], { availablePx: 1_000, hasNamespaces: false, isWide, chosen });
+  expect(placed.filter(({ isShown }) => isShown).map(({ name }) => name)).toEqual(expected);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { etcdInside } from '#lab';
 import {
+  bestFirst,
   mergeConsistently,
   entryStateOn,
   indexesToShow,
@@ -33,4 +34,9 @@ test('an entry is received, written, committed, and at last in the snapshot', ()
     'committed',
     'inSnapshot',
   ]);
+});
+
+test('the best informed member has the highest term, then leads, then has applied the most', () => {
+  const members = insides({ term: 1, role: 'leader', applied: 9 }, { applied: 5 }, { applied: 7 }, { role: 'leader', applied: 6 });
+  expect(bestFirst(members).map(({ applied }) => applied)).toEqual([6, 7, 5, 9]);
 });

@@ -62,3 +62,23 @@ test('the helper row’s Ctrl makes control letters of letters, and leaves the r
   ]);
   expect(new Set(HELPER_KEYS.map(({ name }) => name)).size).toBe(HELPER_KEYS.length);
 });
+
+test('the helper row sends what a keyboard does', () => {
+  expect(Object.fromEntries(HELPER_KEYS.map(({ name, data }) => [name, data]))).toEqual({
+    tab: '\t',
+    escape: '\x1b',
+    up: '\x1b[A',
+    down: '\x1b[B',
+    right: '\x1b[C',
+    left: '\x1b[D',
+    colon: ':',
+    pipe: '|',
+    slash: '/',
+    hyphen: '-',
+    enter: '\r',
+  });
+});
+
+test('Cmd-C copies a selection', () => {
+  expect([true, false].map((hasSelection) => meaningOf(key('c', 'metaKey'), hasSelection, false).kind)).toEqual(['copy', 'browser']);
+});

@@ -67,3 +67,17 @@ describe('a change on the disk', () => {
     expect([await tab.save(true), tab.conflict, disk.bytes]).toEqual([true, undefined, utf8('mine')]);
   });
 });
+
+it.each([
+  ['/a.yml', '', 'yaml'],
+  ['/home/student/.kube/config', '', 'yaml'],
+  ['/etc/kubernetes/admin.conf', '', 'yaml'],
+  ['/a.json', '', 'json'],
+  ['/a.sh', '', 'shell'],
+  ['/deploy', '#!/usr/bin/env bash\n', 'shell'],
+  ['/etc/resolv.conf', '', 'text'],
+])('%s with %j is edited as %s', (path, text, language) => {
+  const { tab } = open(utf8(text));
+  tab.path = path;
+  expect(tab.language).toBe(language);
+});

@@ -33,3 +33,10 @@ test('figures have their unit', () => {
     '32 %',
   ]);
 });
+
+test.each([
+  [5, { fromMs: 3_345_000, toMs: 3_645_000, stepMs: 15_000 }],
+  [60, { fromMs: 30_000, toMs: 3_630_000, stepMs: 30_000 }],
+])('an axis of %i minutes ends at the last whole step', (minutes, axis) => {
+  expect(timeAxisOf(3_659_000, minutes)).toEqual(axis);
+});
