@@ -3,6 +3,7 @@
 // @covers src/ui/i18n/en/browser.ts
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { TINY, openLab, type LabPage } from '../../../../lab-page.ts';
 
 /** Its addresses are relative: whatever got through would ask the test's own server. */
@@ -62,6 +63,23 @@ describe('the browser panel', () => {
     await says('for a hostPort');
     await tab.page.goBack();
     await says('doesn’t trust');
+  });
+
+  test('a typed address loads, and its answer can be read as text and as headers', async () => {
+    await openPanel();
+    await tab.page.getByLabel('Address', { exact: true }).fill('guestbook.default.svc');
+    await click('Load');
+    await says('its node port');
+    for (const [form, text] of [
+      ['Text', /<form/],
+      ['Headers', /^200 OK\n[^<]*content-type: text\/html/],
+    ] as const) {
+      await tab.page.getByRole('radio', { name: form }).click();
+      await expect.poll(() => tab.page.locator('aside pre').textContent()).toMatch(text);
+      expect(await cutOffIn(tab.page.locator('aside .browser'))).toEqual([]);
+    }
+    await tab.page.getByRole('radio', { name: 'Page' }).click();
+    await frame().getByRole('textbox').waitFor();
   });
 
   test('an HTTPRoute is offered once its CRD exists, and opens through its Gateway', async () => {

@@ -9,6 +9,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { TINY, openLab, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -49,6 +50,7 @@ describe('the add-ons', () => {
       await shows(row('etcd leader'), /control-plane leader/);
       for (const name of ['Disk latency', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane \d/);
       await shows(row('Pods'), /Running [1-9]/);
+      await shows(tab.page.getByRole('region', { name: 'Targets' }), /\b([1-9]\d*) of \1 /);
       expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane +\d+m/);
       await open('dashboard/overview');
       await shows(article(), /CPU in use\s+[1-9]\d*m of \d+m/);
@@ -67,6 +69,7 @@ describe('the add-ons', () => {
       await article().getByRole('searchbox').fill('fdatasync');
       await shows(article(), /Logs from .*etcd-control-plane.*slow fdatasync/s);
       await shows(article(), /\d+ of \d+ found, newest last\./);
+      expect(await cutOffIn(article())).toEqual([]);
       expect(await seriousViolations(tab.page)).toEqual([]);
     });
 
@@ -100,6 +103,21 @@ describe('the add-ons', () => {
     await step('an add-on without a ready pod links to its Deployment', async () => {
       await tab.sh('kubectl -n monitoring scale deployment prometheus --replicas=0');
       await shows(tab.page.locator('p', { hasText: 'has no ready pods' }).locator('a, button'), /^prometheus$/);
+    });
+
+    await step('the stored logs narrow to a container, and Remove takes the add-on away', async () => {
+      const sources = () =>
+        article()
+          .locator('.entry > span[title]')
+          .evaluateAll((names) => [...new Set(names.map((name) => name.getAttribute('title')))]);
+      await open('dashboard/logs/kube-system');
+      await tab.page.getByRole('log', { name: 'Stored lines' }).waitFor();
+      await article().getByLabel('Container', { exact: true }).selectOption('etcd');
+      await expect.poll(sources).toEqual(['kube-system/etcd-control-plane · etcd · control-plane']);
+      await open('dashboard/addons');
+      await click('Remove metrics-server');
+      await tab.page.getByRole('button', { name: 'Install metrics-server' }).waitFor();
+      expect(await tab.sh('kubectl get deployments -n kube-system -o name')).toBe('deployment.apps/coredns\n');
     });
   });
 });

@@ -6,6 +6,7 @@
 // @covers src/ui/i18n/en/etcd.ts
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { CURRENT_VERSION, openLab, type LabPage } from '../../../../lab-page.ts';
 import { terminalMenu } from '../../../../dock.ts';
 import { step, STORY } from '../../../../story.ts';
@@ -31,6 +32,7 @@ describe('the view of etcd', () => {
 
     await step('shows one leader, and who is really connected and watches', async () => {
       await expect.poll(async () => (await row('Role')).sort()).toEqual(['follower', 'follower', 'leader']);
+      await says('etcd').toContain('3 of 3 members can reach each other. Quorum is 2. etcd can lose 1 more.');
       await says('Clients').toMatch(/control-plane\S* connected to etcd on etcd-1, etcd-2, etcd-3 CN=kube-apiserver-etcd-client/);
       await says('Clients').toContain('workstation disconnected');
       await expect.poll(() => part('Watchers').textContent()).toContain('/registry/pods/');
@@ -68,6 +70,12 @@ describe('the view of etcd', () => {
       await says('Stored keys').toContain('-one +two Its history begins');
       await part('Leases').locator('summary').click();
       await says('Leases').toMatch(new RegExp(`${lease} \\d+m left of 15m my/it's`));
+      await part('Stored keys').getByLabel('Find a key').fill('namespaces/kube-');
+      await expect
+        .poll(() => part('Stored keys').locator('.tree button').allInnerTexts())
+        .toEqual(['kube-node-lease', 'kube-public', 'kube-system'].map((name) => `/registry/namespaces/${name}`));
+      await part('Stored keys').getByLabel('Find a key').fill('');
+      expect(await cutOffIn(part('etcd'))).toEqual([]);
       expect(await seriousViolations(open.page)).toEqual([]);
     });
 
@@ -87,6 +95,10 @@ describe('the view of etcd', () => {
       await says('Compaction').toMatch(/Revisions before [\d ]+ have been compacted/);
       await click('Refresh');
       await says('Stored keys').toContain('Compaction has removed the older revisions.');
+      await click('List the leases');
+      await says('Terminal').toMatch(/found \d+ leases/);
+      await click('Defragment');
+      await says('Terminal').toContain('Finished defragmenting');
       await terminalMenu(open.page, 'Hide');
     });
 
@@ -112,6 +124,7 @@ describe('the view of etcd', () => {
     await says('Gespeicherte Schlüssel').toContain('registry/');
     expect(await part('Compaction').getByRole('button').count()).toBe(0);
     expect(await part('etcd').evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
+    expect(await cutOffIn(part('etcd'))).toEqual([]);
     expect(await seriousViolations(open.page)).toEqual([]);
     await open.page.evaluate(() => (location.hash = '#help'));
     await says('Hilfe').toMatch(/nur auf Englisch.*Sprachmodell/);

@@ -169,6 +169,31 @@ describe('the terminal', () => {
     await screen().toMatch(/\$ P$/);
   });
 
+  test('deletes a word with Ctrl+Alt+W, and copies a selection with Ctrl+C instead of interrupting', async () => {
+    await type('clear; echo copied wrong');
+    await press('Control+Alt+w');
+    await type('right\n');
+    await screen().toMatch(/^copied right\n\S+\$$/);
+    await type('echo kept');
+    await part('.xterm-screen').dblclick({ position: { x: 10, y: 5 } });
+    await press('Control+c');
+    await expect.poll(() => open.page.evaluate(() => navigator.clipboard.readText())).toBe('copied');
+    await type('\n');
+    await screen().toContain('\nkept\n');
+  });
+
+  test('runs and interrupts a command from the transcript', async () => {
+    await terminalMenu(open.page, 'Transcript');
+    onTestFinished(() => terminalMenu(open.page, 'Transcript'));
+    const transcript = () => expect.poll(() => part('.shell [role=log]').innerText());
+    await part('.shell form input').fill('echo $((6 * 7)); sleep 999');
+    await button('Run').click();
+    await transcript().toContain('\n42');
+    expect(await part('.shell form input').inputValue()).toBe('');
+    await button('Interrupt').click();
+    await transcript().toMatch(/\^C\s*student@/);
+  });
+
   test('gives an emoji two cells', async () => {
     await open.sh('cat > wide', '🚀ab\x1b[3GX\n');
     await type('cat wide\n');
@@ -212,6 +237,11 @@ describe('the terminal', () => {
     await type('wq');
     await button('Enter').click();
     await file('phone').toBe('abc\n');
+    await prompt();
+    await type('echo dropped');
+    await button('Ctrl').click();
+    await type('uecho plain > phone\n');
+    await file('phone').toBe('plain\n');
     expect(await part('.shell .keys').evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
     expect(open.errors).toEqual([]);
   });

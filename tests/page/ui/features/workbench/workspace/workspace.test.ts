@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { openLab, until, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -104,6 +105,59 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     await button('Close colors.yaml').click();
     await workspace().waitFor({ state: 'detached' });
     expect(await it.sh('cat notes.txt')).toBe('two\nmine');
+  });
+
+  await step('a conflict can be compared and given up, and closing a tab can be canceled or save it', async () => {
+    await edit('echo one > notes.txt; edit notes.txt');
+    await append('mine');
+    await type('echo theirs > notes.txt');
+    await button('Compare').click();
+    await expect.poll(() => workspace().locator('del, ins').allTextContents()).toEqual(['− theirs', '+ one', '+ mine']);
+    await button('Discard my changes').click();
+    await shows('~/notes.txt · saved');
+    await append('1');
+    await button('Save').click();
+    await shows('~/notes.txt · saved');
+    await append('2');
+    await button('Close notes.txt').click();
+    await button('Cancel').click();
+    await shows('~/notes.txt · not saved');
+    expect(await it.sh('cat notes.txt')).toBe('theirs\n1');
+    await button('Close notes.txt').click();
+    await workspace().getByRole('alertdialog').getByRole('button', { name: 'Save', exact: true }).click();
+    await workspace().waitFor({ state: 'detached' });
+    expect(await it.sh('cat notes.txt')).toBe('theirs\n12');
+  });
+
+  await step('a review that is longer than its pane scrolls, and Cancel applies nothing', async () => {
+    await it.sh('cp course/colors.yaml two.yaml; echo --- >> two.yaml');
+    await it.sh(
+      'sed -i s/blue/gray/ two.yaml; kubectl create deployment long --image=nginx --replicas=0 --dry-run=client -o yaml >> two.yaml',
+    );
+    await edit('edit two.yaml');
+    await button('Apply…').click();
+    await shows('This changes 2 objects.');
+    expect((await workspace().getByRole('heading').allTextContents()).sort()).toEqual([
+      'Create Deployment default/long',
+      'Update ConfigMap default/colors',
+    ]);
+    expect(await workspace().locator('del').allTextContents()).toContain('−   sky: blue');
+    const details = workspace().getByRole('group', { name: 'Details' });
+    expect(await details.evaluate((body) => body.scrollHeight > body.clientHeight)).toBe(true);
+    expect(await cutOffIn(workspace())).toEqual([]);
+    await button('Cancel').click();
+    await details.waitFor({ state: 'detached' });
+    expect(await it.sh('kubectl get configmap colors -o jsonpath={.data.sky}')).toBe('blue');
+  });
+
+  await step('Hide editor keeps the tabs, and a click on a tab shows its file', async () => {
+    await button('Hide editor').click();
+    await workspace().waitFor({ state: 'hidden' });
+    await edit('edit notes.txt');
+    await workspace().getByRole('tab', { name: 'two.yaml' }).click();
+    await shows('~/two.yaml · saved');
+    for (const name of ['two.yaml', 'notes.txt']) await button(`Close ${name}`).click();
+    await workspace().waitFor({ state: 'detached' });
   });
 
   await step('kubectl edit waits for the tab, and Ctrl+C closes it', async () => {
