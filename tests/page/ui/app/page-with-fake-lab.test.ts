@@ -151,7 +151,16 @@ describe('the page', () => {
     await page.getByRole('alert').getByText('no quorum: 1 of 3 etcd members answers').waitFor();
     await page.getByRole('button', { name: 'Start a new cluster…' }).click();
     await page.getByText('This deletes everything in the cluster.').waitFor();
+    const resets = await page.evaluateHandle(() => {
+      const counter = { count: 0 };
+      lab.reset = async () => void counter.count++;
+      return counter;
+    });
     await page.getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('button', { name: 'Start a new cluster…' }).click();
+    expect(await resets.jsonValue()).toEqual({ count: 0 });
+    await page.getByRole('button', { name: 'Delete and start over' }).click();
+    await expect.poll(() => resets.jsonValue()).toEqual({ count: 1 });
   });
 
   test('stops, steps and says in the terminal that time is paused', async () => {
@@ -161,6 +170,8 @@ describe('the page', () => {
     const before = await page.locator('.time time').textContent();
     await page.getByRole('button', { name: 'Step 1 s' }).click();
     await expect.poll(() => page.locator('.time time').textContent()).not.toBe(before);
+    await page.locator('section.terminal').getByRole('button', { name: 'Resume' }).click();
+    await expect.poll(() => page.evaluate(() => lab.time.rate)).toBe(1);
   });
 
   test('shows one view at a time on a phone, and what is selected as a sheet over the map', async () => {
@@ -445,6 +456,15 @@ describe('the page', () => {
     await fresh.getByText('student@workstation').waitFor();
     await page.keyboard.type('typed without a click');
     await fresh.getByText('typed without a click').waitFor();
+    await openTab(page, 'Terminal');
+    await fresh.getByText('line 19').first().waitFor();
+    await page.getByRole('button', { name: 'Shorter' }).click();
+    await expect.poll(height).toBe(256);
+    await page.getByRole('separator', { name: 'Terminal height' }).press('ArrowDown');
+    await expect.poll(height).toBe(208);
+    await page.getByRole('button', { name: 'Close workstation 2' }).click();
+    await page.getByRole('tab', { name: 'workstation 2' }).waitFor({ state: 'detached' });
+    await fresh.getByText('line 19').first().waitFor();
   });
 
   test('shows the tables of the API server: sorted, filtered, by namespace, and the page of an object', async () => {
@@ -485,6 +505,34 @@ describe('the page', () => {
     await page.getByRole('region', { name: 'Pods' }).getByText('crash-7f9c6d5b8-q2xkd').waitFor();
     expect(await seriousViolations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
+  });
+
+  test('embedded, has a button that pauses and resumes, and a tab for each panel that its URL names', async () => {
+    await open('?embed&panels=terminal,map,faults', 1000, 700);
+    for (const [name, rate] of [
+      ['Pause', 0],
+      ['Resume', 1],
+    ] as const) {
+      await page.locator('header').getByRole('button', { name }).click();
+      await expect.poll(() => page.evaluate(() => lab.time.rate)).toBe(rate);
+    }
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('tab', { name: 'Faults' }).click();
+    await page.getByRole('heading', { name: 'Faults' }).waitFor();
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('tab', { name: 'Map' }).click();
+    await page.locator('aside').waitFor({ state: 'detached' });
+  });
+
+  test('as a dock, changes its height, opens a second shell and the map, and closes', async () => {
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await open('?dock', 1280, 468);
+    for (const name of ['Taller', 'Shorter', 'Collapse', 'Expand', 'Taller', 'More options']) await button(name).click();
+    await page.getByRole('menuitem', { name: 'New shell' }).click();
+    await page.getByRole('tab', { name: 'workstation 2' }).waitFor();
+    await button('Open map').click();
+    await page.getByRole('tab', { name: 'Map', selected: true }).waitFor();
+    await button('More options').click();
+    await page.getByRole('menuitem', { name: 'Close the lab' }).click();
+    await button('Expand').waitFor();
   });
 
   test('can be made for looking only', async () => {

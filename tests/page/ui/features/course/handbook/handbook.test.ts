@@ -100,6 +100,9 @@ describe('learning without a lesson', () => {
       await button('Continue').click();
       await open.reload();
       await says('[data-part=nodes]').toContain('Best: 6 of 7');
+      await part('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
+      await button('Try again').click();
+      await says('.quiz').toContain('Question 1 of 7');
       expect(await storedText(open.page, 'tabernetes-progress')).toBeNull();
       await go('learn');
       await button('Reset progress…').click();

@@ -16,6 +16,9 @@ test('Review asks what was missed, explains it and schedules it', async () => {
   await open.ready();
   await page.locator('.quiz [data-choice]:not([data-choice=cri])').first().check();
   await click('Check answer');
+  await click('Next question');
+  await click('Start over');
+  await shows('.quiz form').toMatch(/^Question 1 of 7[^]*Check answer$/);
 
   // The prediction was missed yesterday, in the format that earlier versions saved.
   await page.evaluate(() => {

@@ -33,16 +33,21 @@ describe('the lesson view', () => {
       return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     });
 
+  async function openLesson(folder: string, name: string): Promise<void> {
+    await open.page.route(open.url + name, (route) => route.fulfill({ body: readFileSync(`${folder}/${name}`) }));
+    await open.open(`?lesson=${name}`);
+    await lesson.atStep(1);
+  }
+
   beforeAll(async () => {
     open = await openLab(null, { viewport: { width: 1280, height: 720 } });
-    await open.page.route(`${open.url}view-lesson.md`, (route) => route.fulfill({ body: readFileSync('tests/page/view-lesson.md') }));
-    await open.open('?lesson=view-lesson.md');
     lesson = new LessonPage(open.page);
-    await lesson.atStep(1);
   });
   afterAll(() => open?.close());
 
   test('takes a learner from the introduction to the summary', STORY, async () => {
+    await openLesson('tests/page', 'view-lesson.md');
+
     await step('begins with the objectives, and renders quotes, nested lists, rules and images', async () => {
       await lesson.part('[data-intro] summary').click();
       await textOf(lesson.part('[data-intro]')).toMatch(/Try every part of the view.*This is the introduction/);
@@ -251,6 +256,90 @@ describe('the lesson view', () => {
       await open.reload();
       await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
       await part('.lesson-summary').waitFor();
+      expect(open.errors).toEqual([]);
+    });
+  });
+
+  test('grades every kind of question, and offers a way on at each obstacle', STORY, async () => {
+    const button = (name: string) => lesson.part('button').filter({ hasText: name });
+    const left = () => textOf(lesson.part('[data-left]'));
+    async function continueTo(place: number): Promise<void> {
+      await button('Continue').click();
+      await lesson.atStep(place);
+    }
+    await openLesson('tests/page/ui/features/course/steps', 'questions-lesson.md');
+
+    await step('grades each row, and shows the learner’s answer beside a wrong one', async () => {
+      await left().toBe('Answer first');
+      expect(await lesson.part('[data-goto="2"]').isDisabled()).toBe(true);
+      await lesson.predict(['scoped', 'scoped']);
+      await button('Check answer').click();
+      await textOf(lesson.part('[data-result]')).toBe('You got 1 of 2 right. Pods Namespaced Nodes Cluster-wide You said: Namespaced');
+      await continueTo(2);
+    });
+
+    await step('numbers the choices as they are clicked, and a second click takes one back', async () => {
+      for (const id of ['start', 'bind', 'start']) await lesson.part(`[data-choice=${id}]`).click();
+      await textOf(lesson.part('[data-choice]')).toMatch(/^1 ?Binding Saving Starting$/);
+      for (const id of ['save', 'start']) await lesson.part(`[data-choice=${id}]`).click();
+      await button('Check answer').click();
+      await textOf(lesson.part('[data-result]')).toBe(
+        'You got 1 of 3 right. 1. Saving You said: Binding 2. Binding You said: Saving 3. Starting',
+      );
+      await continueTo(3);
+    });
+
+    await step('takes only a number, also with a decimal comma, before the step’s button works', async () => {
+      await left().toBe('Predict first');
+      await lesson.predict('soon');
+      await textOf(lesson.part('fieldset [role=status]')).toBe('Enter a number, such as 12 or 1.5.');
+      expect(await lesson.button('act').isDisabled()).toBe(true);
+      await lesson.predict('1,5');
+      await lesson.button('act').click();
+      await textOf(lesson.part('[data-prediction], [data-verdict]')).toBe('Your prediction: 1.5 s Correct! The result: 1.6 s');
+      await continueTo(4);
+    });
+
+    await step('runs a waiting command on request, resumes a paused cluster for one, and counts what is left', async () => {
+      await left().toBe('2 commands left');
+      await run(0).click();
+      await waits('ready').getByRole('button', { name: 'Run it anyway' }).click();
+      await textOf(part('.xterm-rows')).toContain('666');
+      await left().toBe('1 command left');
+      await open.page.evaluate(() => lab.time.setRate(0));
+      await part('.terminal .paused').waitFor();
+      await run(1).click();
+      await waits('paused').getByRole('button', { name: 'Resume' }).click();
+      await textOf(command(1)).toContain('The command failed with exit code 1.');
+      await left().toBe('1 check left');
+    });
+
+    await step('opens a hint, and checks again after a forbidden change is gone', async () => {
+      await lesson.part('summary').filter({ hasText: 'Hint: Which name?' }).click();
+      await textOf(lesson.part('details[open] p')).toBe('Call it last.');
+      await open.sh('kubectl create configmap forbidden');
+      await textOf(lesson.part('[data-checks]')).toMatch(/^Failed: Create the last ConfigMap/);
+      await lesson.part('[data-coach=spoiled]').getByRole('button', { name: 'Dismiss' }).click();
+      await lesson.part('[data-coach=spoiled]').waitFor({ state: 'detached' });
+      await open.sh('kubectl delete configmap forbidden');
+      await button('Check again').click();
+      await textOf(lesson.part('[data-checks]')).toMatch(/^To do: Create the last ConfigMap/);
+    });
+
+    await step('lets the coach power on a machine that the step needs', async () => {
+      await open.page.evaluate(() => lab.machines.powerOff('worker-1'));
+      await button('Power on worker-1').click();
+      await expect.poll(async () => (await open.machine('worker-1')).power).toBe('on');
+      await open.sh('kubectl create configmap last');
+      await lesson.passed();
+      await continueTo(5);
+    });
+
+    await step('sums up the predictions, and leads to the next lesson', async () => {
+      await textOf(lesson.part('[data-predictions] summary')).toBe('Your predictions: 3 of 6 correct');
+      await textOf(lesson.part('.lesson-summary .card')).toBe('Up next · Architecture · Lesson 1 of 18 · 10 min Meet the components');
+      await lesson.button('next-lesson').click();
+      await open.page.waitForURL(/lesson=who-is-who/);
       expect(open.errors).toEqual([]);
     });
   });
