@@ -1,6 +1,13 @@
 /** How the browser panel finds the Gateway for an HTTPRoute's hostname. */
 import { expect, test } from 'vitest';
-import { routeAddresses, accessRouteTo, type Reachable } from '../../../../src/ui/model/browsable-addresses.ts';
+import {
+  routeAddresses,
+  accessRouteTo,
+  type Reachable,
+  ingressAddresses,
+  serviceAddresses,
+  urlOf,
+} from '../../../../src/ui/model/browsable-addresses.ts';
 
 const metadata = (name: string) => ({ name, namespace: 'default' });
 const gateways: Reachable[] = [
@@ -35,3 +42,61 @@ test.each([
 ])('finds the way to %s', (url, each, way) =>
   expect(accessRouteTo(new URL(url), { services: [], ingresses: [], nodes: [], gateways, httpRoutes: [each] })).toEqual(way),
 );
+
+const BALANCED = { loadBalancer: { ingress: [{ ip: '10.0.100.1' }] } };
+const service = (name: string, spec = {}, status = {}): Reachable => ({
+  metadata: { name, namespace: 'shop' },
+  spec: { ports: [{ port: 80, protocol: 'TCP' }], ...spec },
+  status,
+});
+const ingress = (host: string | undefined, status = {}): Reachable => ({
+  metadata: metadata('front'),
+  spec: { rules: [{ ...(host && { host }), http: { paths: [{ path: '/' }, { path: '/api(/|$)(.*)' }] } }] },
+  status,
+});
+const node = (address: string, status: string): Reachable => ({
+  metadata: { name: address },
+  status: {
+    conditions: [{ type: 'Ready', status }],
+    addresses: [
+      { type: 'Hostname', address: 'a' },
+      { type: 'InternalIP', address },
+    ],
+  },
+});
+
+test('offers each TCP port of a Service, and each path of an Ingress', () => {
+  const ports = [...[80, 443, 8080].map((port) => ({ port, protocol: 'TCP' })), { port: 53, protocol: 'UDP' }];
+  expect(serviceAddresses(service('web', { ports }))).toEqual(['web.shop.svc', 'https://web.shop.svc', 'web.shop.svc:8080']);
+  expect(ingressAddresses(ingress('*.shop.test'))).toEqual(['www.shop.test/', 'www.shop.test/api']);
+  expect(ingressAddresses(ingress(undefined, BALANCED))).toEqual(['10.0.100.1/', '10.0.100.1/api']);
+});
+
+test.each([
+  ['www.shop.test', 'ingress', '10.0.100.1'],
+  ['new.test', 'unserved', 'front'],
+  ['balanced.shop:8080', 'loadBalancer', '10.0.100.1:8080'],
+  ['open.shop.svc:8080', 'nodePort', '10.0.0.42:30088'],
+  ['open.shop.svc.cluster.local', 'nodePort', '10.0.0.42:30080'],
+  ['10.96.0.7', 'proxy', '/api/v1/namespaces/shop/services/http:inner:80/proxy'],
+  ['https://inner.shop', 'proxy', '/api/v1/namespaces/shop/services/https:inner:443/proxy'],
+  ['inner', 'direct', 'inner'],
+])('reaches %s by the way "%s"', (text, by, at) => {
+  const known = {
+    services: [
+      service('balanced', {}, BALANCED),
+      service('open', {
+        ports: [
+          { port: 80, nodePort: 30080 },
+          { port: 8080, nodePort: 30088 },
+        ],
+      }),
+      service('inner', { clusterIP: '10.96.0.7' }),
+    ],
+    ingresses: [ingress('new.test'), ingress('*.shop.test', BALANCED)],
+    nodes: [node('10.0.0.41', 'Unknown'), node('10.0.0.42', 'True')],
+    gateways: [],
+    httpRoutes: [],
+  };
+  expect(accessRouteTo(urlOf(text)!, known)).toEqual({ by, at });
+});

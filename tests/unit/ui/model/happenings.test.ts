@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LabFault, MachineInfo } from '#lab';
 import { groupFaults } from '../../../../src/ui/model/fault-groups.ts';
-import { factText, faultChanges, happenings, type Fact } from '../../../../src/ui/model/happenings.ts';
+import { factText, faultChanges, happenings, type Fact, factLabel } from '../../../../src/ui/model/happenings.ts';
 import { etcd, machine, running } from './cluster-fixtures.ts';
 
 const texts = (facts: readonly Fact[]): string[] => facts.map(factText);
@@ -52,4 +52,15 @@ describe('the strip of what happened', () => {
       ['fault', 'resolved: d: disk slow'],
     ]);
   });
+});
+
+test('a mark has a short label, and a thaw ends the fault that a freeze began', () => {
+  const plane = (role: 'leader' | 'follower', state: string) =>
+    machine('a', 'control-plane', [etcd(role, 4), running('kube-scheduler', { leader: role === 'leader' }), { name: 'kubelet', state }]);
+  expect(happenings(plane('follower', 'running'), plane('leader', 'frozen')).map((fact) => [factLabel(fact), fact.isOver])).toEqual([
+    ['a is the etcd leader', undefined],
+    ['kube-scheduler active on a', undefined],
+    ['kubelet on a is frozen', false],
+  ]);
+  expect(happenings(plane('leader', 'frozen'), plane('leader', 'running'))).toMatchObject([{ lane: 'fault', isOver: true }]);
 });

@@ -21,3 +21,14 @@ describe('a link', () => {
     expect(describeLinkLoss(one, balancer, seen([one, balancer]))).toContain('can’t reach any API server');
   });
 });
+
+test.each([
+  ['w-1', 'w-2', 'between the pods on these two nodes', 'Pods on one node can’t reach pods on the other'],
+  ['w-1', 'cp-2', 'for logs and exec', 'kubectl logs and exec fail'],
+  ['cp-2', 'w-1', 'for logs and exec', 'kubectl logs and exec fail'],
+  ['lb', 'w-2', 'through the load balancer', 'The node becomes NotReady'],
+])('the link between %s and %s says what it carries, and what fails without it', (a, b, carries, fails) => {
+  const ends = [whole.machines.get(a)!, whole.machines.get(b)!] as const;
+  expect(linkSentence(...ends, whole)).toContain(carries);
+  expect(describeLinkLoss(...ends, whole)).toContain(fails);
+});

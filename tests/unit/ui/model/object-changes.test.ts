@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { factLabel } from '../../../../src/ui/model/happenings.ts';
-import { followNodes, followRollouts, type WorkloadObject } from '../../../../src/ui/model/object-changes.ts';
+import { followNodes, followRollouts, type WorkloadObject, followPods } from '../../../../src/ui/model/object-changes.ts';
+import { PENDING, podOf } from '../features/cluster/fixtures.ts';
 
 describe('changes of objects', () => {
   const done = { observedGeneration: 2, replicas: 2, updatedReplicas: 2, availableReplicas: 2 };
@@ -38,4 +39,25 @@ describe('changes of objects', () => {
       'a became NotReady',
     ]);
   });
+});
+
+test('a node tells when it is back and uncordoned, and only a return to Ready ends a fault', () => {
+  const follow = followNodes();
+  const look = (unschedulable: boolean, status: 'True' | 'Unknown') =>
+    follow(new Map([['a', { metadata: { name: 'a' }, spec: { unschedulable }, status: { conditions: [{ type: 'Ready', status }] } }]]));
+  look(true, 'Unknown');
+  expect([...look(false, 'True'), ...look(false, 'Unknown')].map((fact) => [factLabel(fact), fact.isOver])).toEqual([
+    ['a became Ready', true],
+    ['a uncordoned', undefined],
+    ['a became NotReady', false],
+  ]);
+});
+
+test('pods that change alike are told together, and those of the first look aren’t news', () => {
+  const follow = followPods();
+  const look = (statuses: Record<string, object>) =>
+    follow(new Map(Object.entries(statuses).map(([name, status]) => [name, podOf(`shop/${name}`, { status })]))).map(factLabel);
+  expect(look({ old: {}, a: PENDING })).toEqual([]);
+  expect(look({ old: {}, a: {}, b: {}, c: {}, d: PENDING })).toEqual(['pod a and 2 more: Ready']);
+  expect(look({ a: { phase: 'Failed', conditions: [] }, b: {}, c: {} })).toEqual(['pod a: Failed', 'pod old and 1 more: deleted']);
 });

@@ -5,8 +5,9 @@ import { milliValue, quantityValue } from '#apimachinery';
 import { readyText, restartsOf } from '#rules';
 import { podRequests } from '../../../../src/control-plane/scheduler/node-info.ts';
 import { requestedBy } from '../../../../src/ui/model/failures/node-fit.ts';
-import { nodeStatusLabels, podStatusLabel, workloadNameOf, type PodObject } from '../../../../src/ui/model/objects.ts';
+import { nodeStatusLabels, podStatusLabel, workloadNameOf, type PodObject, podTone } from '../../../../src/ui/model/objects.ts';
 import { generatedPod } from './generated-pods.ts';
+import { podOf } from '../features/cluster/fixtures.ts';
 
 describe('the page and the cluster agree on', () => {
   const RUNS = { seed: 20261230, numRuns: 500 };
@@ -112,4 +113,17 @@ test("a standalone ReplicaSet's name keeps its last word", () => {
     ownerReferences: [{ apiVersion: 'apps/v1', uid: 'owner', kind: 'ReplicaSet', name: 'web-frontend' }],
   };
   expect(workloadNameOf({ metadata, spec: { containers: [] } })).toBe('web-frontend');
+});
+
+test.each([
+  ['Pending', { waiting: { reason: 'ContainerCreating' } }, 'waiting'],
+  ['Running', { running: {} }, 'waiting'],
+  ['Pending', { waiting: { reason: 'ErrImagePull' } }, 'bad'],
+  ['Pending', { waiting: { reason: 'ImagePullBackOff' } }, 'bad'],
+  ['Pending', { waiting: { reason: 'CreateContainerConfigError' } }, 'bad'],
+  ['Failed', { terminated: { exitCode: 137, reason: 'OOMKilled' } }, 'bad'],
+  ['Succeeded', { terminated: { exitCode: 0, reason: 'Completed' } }, 'done'],
+])('a %s pod that isn’t ready, with a container in %j, is drawn as %s', (phase, state, tone) => {
+  const status = { phase, conditions: [], containerStatuses: [{ name: 'app', ready: false, restartCount: 0, state }] };
+  expect(podTone(podOf('shop/web', { spec: { containers: [{ name: 'app' }], restartPolicy: 'Never' }, status }))).toBe(tone);
 });

@@ -1,6 +1,13 @@
 // @covers src/ui/i18n/en/topology.ts
 import { describe, expect, test } from 'vitest';
-import { evenMembersNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../../src/ui/model/topology.ts';
+import {
+  evenMembersNotice,
+  losses,
+  machineCosts,
+  memberCount,
+  quorumFacts,
+  etcdTopologyOptions,
+} from '../../../../src/ui/model/topology.ts';
 
 describe('what a topology costs and survives', () => {
   const stacked = (controlPlanes: number, workers = 3) => ({ topology: 'stacked' as const, controlPlanes, etcdMembers: 3, workers });
@@ -45,4 +52,15 @@ describe('what a topology costs and survives', () => {
   ])('knows whether kubectl goes on without %s', (_what, shape, of, isSurvived) => {
     expect(losses(shape).find((loss) => loss.of === of)?.isSurvived).toBe(isSurvived);
   });
+});
+
+test('both places for etcd say what they cost and survive, with this cluster’s numbers', () => {
+  expect(etcdTopologyOptions({ topology: 'external', controlPlanes: 2, etcdMembers: 5, workers: 1 })).toMatchObject([
+    { isHere: false, cost: expect.stringContaining('Needs 2 machines'), survives: expect.stringContaining('no control plane node') },
+    {
+      isHere: true,
+      cost: expect.stringContaining('Needs 7 machines'),
+      survives: expect.stringContaining('1 of 2 control plane nodes and 2 of 5 etcd hosts'),
+    },
+  ]);
 });

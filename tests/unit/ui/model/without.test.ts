@@ -1,7 +1,8 @@
 // @covers src/ui/i18n/en/without.ts
 import { describe, expect, test } from 'vitest';
 import { describeComponentLoss, describeMachineLoss, describePodLoss, type ClusterState } from '../../../../src/ui/model/without.ts';
-import { cut, off, plane, planes, seen, whole, workers } from './topology-fixtures.ts';
+import { cut, off, plane, planes, seen, whole, workers, balancer } from './topology-fixtures.ts';
+import { LAYOUTS } from './path-fixtures.ts';
 
 describe('what follows when a member of etcd goes', () => {
   const without = (name: string, at: ClusterState): string => describeComponentLoss('etcd', name, at);
@@ -48,4 +49,20 @@ test('a pod comes back if somebody else made it', () => {
   });
   expect(describePodLoss(pod('ReplicaSet'))).toContain('immediately creates a replacement');
   expect(describePodLoss(pod())).toContain('isn’t replaced');
+});
+
+test('five members can lose two, and the only control plane node or load balancer takes kubectl with it', () => {
+  const five = seen([1, 2, 3, 4, 5].map(plane));
+  expect(describeComponentLoss('etcd', 'cp-2', five)).toBe('4 of 5 members would remain. etcd can lose 1 more.');
+  expect(describeMachineLoss(plane(1), seen([plane(1)]))).toContain('No other API server is available, so kubectl fails');
+  expect(describeMachineLoss(balancer, whole)).toContain('kubectl and the worker nodes can’t reach the API server');
+});
+
+test.each([
+  ['pair', 'lb-1', 'Another machine takes over the virtual IP'],
+  ['pair', 'lb-2', 'kubectl isn’t affected'],
+  ['failedOver', 'lb-2', 'kubectl and the worker nodes can’t reach the API server'],
+] as const)('in the layout %s, losing %s means: %s', (layout, name, sentence) => {
+  const state = seen(LAYOUTS[layout]);
+  expect(describeMachineLoss(state.machines.get(name)!, state)).toContain(sentence);
 });

@@ -46,3 +46,12 @@ test('lists Services and Ingresses, the worst first', () => {
     'Service',
   ]);
 });
+
+test('of equal outcomes the longer one comes first, and a folded row keeps each measure apart', () => {
+  const short = trialOf('a', { visitors: recovered(5), changes: degraded(9), foldKey: 'short' });
+  const long = trialOf('b', { visitors: recovered(50), changes: degraded(2), foldKey: 'long' });
+  expect(titlesOf(rowsOf([short, long]))).toEqual(['Power off b', 'Power off a']);
+  expect(rowsOf([short, { ...long, foldKey: 'short' }])).toMatchObject([
+    { visitors: recovered(50), changes: degraded(9), selfHealing: OK },
+  ]);
+});

@@ -26,6 +26,14 @@ test.each<[DrillState, string]>([
   [drillOf('finished', SHOP_TRIALS), 'Two single points of failure: **worker-2** and **lb-1**'],
   [drillOf('finished', FIVE_DOWN), '5 single points of failure: **a**, **b**, **c**, and 2 more'],
   [finished({ visitors: degraded(50) }), 'No single point of failure'],
+  [drillOf('finished', FIVE_DOWN.slice(1)), '4 single points of failure: **b**, **c**, **d**, and **e**'],
+  [
+    drillOf(
+      'finished',
+      [7, 90, 20].map((seconds) => trialOf('a', { visitors: recovered(seconds) })),
+    ),
+    'No single point of failure, but visitors face an outage of 90 s',
+  ],
   [finished({ services: {} }), 'No single point of failure found, but no Service was measured'],
   [finished({ role: 'zone', changes: DOWN }), 'No single point of failure, but the cluster doesn’t survive losing **a**'],
   [finished({ visitors: recovered(360) }), 'No single point of failure, but visitors face an outage of 6 min'],

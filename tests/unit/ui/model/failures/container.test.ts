@@ -26,3 +26,28 @@ test('a container that never restarts may finish', () => {
   expect(explain({ restartPolicy: 'Always' }, { terminated })).not.toBe('');
   expect(explain({ restartPolicy: 'Always', containers: [{ name: 'app', restartPolicy: 'Never' }] }, { terminated })).toBe('');
 });
+
+const FAILED = { terminated: { exitCode: 2, reason: 'Error' } };
+
+test.each([
+  ['default', ['app'], { state: FAILED }, 'kubectl logs web'],
+  ['shop', ['app'], { state: FAILED }, 'kubectl logs web -n shop'],
+  [
+    'shop',
+    ['side', 'app'],
+    { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: FAILED },
+    'kubectl logs web -n shop -c app --previous',
+  ],
+])('in %s, with the containers %j, the suggested command shows the run that failed', (namespace, names, states, command) => {
+  const pod = {
+    metadata: { name: 'web', namespace },
+    spec: { containers: names.map((name) => ({ name })) },
+    status: { containerStatuses: [{ name: 'app', image: '', imageID: '', ready: false, restartCount: 1, ...states }] },
+  };
+  expect(explainContainers(pod, [])[0]).toContain(`exit code 2. Run \`${command}\` to see why.`);
+});
+
+test('an OOM kill points to the container’s limit, and not to its request', () => {
+  const containers = [{ name: 'app', resources: { requests: { memory: '10Mi' }, limits: { memory: '50Mi' } } }];
+  expect(explain({ containers }, { terminated: { reason: 'OOMKilled', exitCode: 137 } })).toContain('Raise its limit of 50Mi');
+});

@@ -187,3 +187,97 @@ test("a component's diagnosis names the cgroup drivers without an API server", (
   expect(diagnoseComponent('keepalived', 'a', mismatched)).toBeUndefined();
   expect(diagnoseComponent('etcd', 'a', facts)).toBeUndefined();
 });
+
+const named = (name: string, more = {}, metadata = {}) => ({ metadata: { name, namespace: 'shop', ...metadata }, ...more });
+const webService = (selector: object) => [named('web', { spec: { selector } })];
+const webDeployment = (spec: object) => [
+  named('web', { spec: { selector: { matchLabels: { app: 'web' } }, template: { metadata: { labels: { app: 'web' } } }, ...spec } }),
+];
+const autoscaler = (reason: string, text = '') => [
+  named('web', {
+    spec: { scaleTargetRef: { kind: 'Deployment', name: 'api' } },
+    status: { conditions: [{ status: 'False', reason, message: text }] },
+  }),
+];
+
+test.each<[Kind, Partial<Record<Kind, object[]>>, string]>([
+  [
+    'Service',
+    { Service: webService({ app: 'wbe' }), Pod: [pod('a', {}, { labels: { app: 'web', tier: 'front' } })] },
+    'The Service `web` selects `app=wbe`, but the pods in its namespace have `app=web`.',
+  ],
+  [
+    'Service',
+    { Service: webService({ app: 'web' }), Pod: [], Deployment: webDeployment({ replicas: 0 }) },
+    'The Service `web` has no endpoints because the Deployment `web` is scaled to zero.',
+  ],
+  ['Deployment', { Deployment: webDeployment({ replicas: 1, paused: true }) }, 'The `web` rollout is paused.'],
+  [
+    'Ingress',
+    { Ingress: [named('web', { spec: {} })], Service: [], IngressClass: [] },
+    'The Ingress `web` has no `ingressClassName`, and no controller has given it an IP address.',
+  ],
+  [
+    'HorizontalPodAutoscaler',
+    { HorizontalPodAutoscaler: autoscaler('FailedGetScale') },
+    'The autoscaler `web` can’t find the Deployment `api`.',
+  ],
+  [
+    'HorizontalPodAutoscaler',
+    { HorizontalPodAutoscaler: autoscaler('FailedGetResourceMetric', 'missing request for cpu in container app of Pod a') },
+    'The autoscaler `web` can’t calculate utilization because the container `app` has no `cpu` request.',
+  ],
+  [
+    'PodDisruptionBudget',
+    {
+      PodDisruptionBudget: [
+        named('web', { spec: {}, status: { expectedPods: 3, disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 3 } }),
+      ],
+    },
+    'The PodDisruptionBudget `web` allows no eviction because it requires 3 ready pods and has 2.',
+  ],
+  [
+    'RoleBinding',
+    {
+      RoleBinding: [
+        named('web', { roleRef: { kind: 'Role', name: 'read' }, subjects: [{ kind: 'ServiceAccount', name: 'robot', namespace: 'ci' }] }),
+      ],
+      Role: [named('read')],
+      ServiceAccount: [named('robot')],
+    },
+    'The binding `web` names the ServiceAccount `robot`, which doesn’t exist in `ci`.',
+  ],
+  [
+    'PersistentVolumeClaim',
+    { PersistentVolumeClaim: [named('web', {}, { deletionTimestamp: 'now', finalizers: ['kubernetes.io/pvc-protection'] })] },
+    '`web` is being deleted and is waiting for these finalizers: `kubernetes.io/pvc-protection`.',
+  ],
+  ['Pod', { Pod: [pod('web', { nodeName: 'typo' })], Node: [plane] }, '`web` is assigned to the node `typo`, which doesn’t exist.'],
+])('explains a %s (%#)', (kind, lists, cause) => expect(causeOf(kind, 'web', factsOf(lists))).toBe(cause));
+
+test.each([
+  [{ capacity: { storage: '500Mi' } }, 'The claim `data` requests `1Gi`, but the volume `small` has `500Mi`.'],
+  [{ accessModes: ['ReadOnlyMany'] }, 'The claim `data` requests `ReadWriteOnce`, but the volume `small` has `ReadOnlyMany`.'],
+  [{}, undefined],
+])('a claim is compared with a free volume that has %j', (offered, cause) => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const facts = factsOf({
+    PersistentVolumeClaim: [named('data', { spec, status: { phase: 'Pending' } })],
+    PersistentVolume: [
+      { metadata: { name: 'small' }, spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1024Mi' }, ...offered } },
+    ],
+    Event: [{ message: 'no persistent volumes available for this claim' }],
+    Pod: [],
+  });
+  expect(causeOf('PersistentVolumeClaim', 'data', facts)).toBe(cause);
+});
+
+test('a shortage names the worker with the most room, and a node affinity the term that comes closest', () => {
+  expect(whyPending([node('a', '1800m'), node('b', '900m')])?.cause).toBe(
+    '`report` requests 1500m of CPU, but no worker has more than 900m left.',
+  );
+  const inZones = { key: 'zone', operator: 'In', values: ['a', 'b'] };
+  const nodeSelectorTerms = [{ matchExpressions: [inZones, { key: 'gpu', operator: 'Exists' }] }, { matchExpressions: [inZones] }];
+  const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
+  expect(whyPending([node('a', '4')], { affinity })?.cause).toBe('`report` requires a node with `zone in (a,b)`, but no node matches.');
+});

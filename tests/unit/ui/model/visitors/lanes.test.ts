@@ -45,3 +45,12 @@ it.each([
   const segments = segmentsOf(all, { fromMs: 540_000, toMs: 660_000 }, { kind: 'visits', widthPx, hidesCause });
   expect(segments.map(({ label }) => label)).toEqual(labels);
 });
+
+it('places each period in the window, extends the current one to now, and counts accepted writes', () => {
+  const all = periods(['ok', 20], ['failing', 10], ['ok', 30], ['partial', 55, 'timeout']);
+  const segments = segmentsOf(all, { fromMs: 40_000, toMs: 120_000 }, { kind: 'changes', widthPx: 800, hidesCause: false });
+  expect(segments).toMatchObject([
+    { state: 'ok', start: 0, length: 0.25, description: '30 s: 120 of 120 accepted.' },
+    { state: 'partial', start: 0.25, length: 0.75, description: '55 s: partly failing: timeout · 165 of 220 accepted.' },
+  ]);
+});

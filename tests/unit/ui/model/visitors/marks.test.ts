@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { namedMarks, placeLabels } from '../../../../../src/ui/model/visitors/marks.ts';
+import { namedMarks, placeLabels, quorumLosses } from '../../../../../src/ui/model/visitors/marks.ts';
+import { off, planes, seen } from '../topology-fixtures.ts';
 
 const SHOWN = { fromMs: 0, toMs: 120_000 };
 const OFF = { wallMs: 60_000, what: 'power-off', isEnd: false, machine: 'cp-2' };
@@ -28,3 +29,13 @@ it.each([[[30, 75]], [[120]], [[0, 0, 0]], [[118, 119, 120]], [[0, 10, 20, 30, 4
     }
   },
 );
+
+it('finds each moment at which the quorum is lost, and blames the machine that went last', () => {
+  const moments = [0, 1, 2, 3, 0, 2].map((count, wallMs) => ({
+    wallMs,
+    ...seen(planes.map((each, at) => (at < count ? off(each) : each))),
+  }));
+  expect(quorumLosses(moments)).toEqual([2, 5]);
+  const marks = [{ ...OFF, wallMs: 57_000, machine: 'cp-1' }, OFF];
+  expect(namedMarks(marks, [60_100], SHOWN).map(({ text }) => text)).toEqual(['cp-1 off', 'cp-2 off: quorum lost']);
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PodObject } from '../../../../../src/ui/model/objects.ts';
-import { servingOf, visitorsHeadline, visitRate } from '../../../../../src/ui/model/visitors/on-map.ts';
+import { servingOf, visitorsHeadline, visitRate, worstVisit } from '../../../../../src/ui/model/visitors/on-map.ts';
 import { SHOP } from '../../../../../src/ui/model/visitors/targets.ts';
 import { periods, type Run } from './periods.ts';
 
@@ -34,4 +34,32 @@ it.each([
   ];
   const pod = { metadata: { name: 'shop' }, spec: { containers: [] }, status: { podIP, phase } } as unknown as PodObject;
   expect(servingOf([{ target: SHOP, periods: [], backends }], [pod])).toBe(serving);
+});
+
+it.each([
+  ['ok ok', 'ok failing', 'second'],
+  ['failing ok', 'ok partial', 'second'],
+  ['ok partial', 'ok failing', 'second'],
+  ['ok failing', 'failing partial', 'first'],
+  ['ok ok', 'failing ok', 'first'],
+])('of targets that were "%s" and "%s", the map draws the %s, by how they do now', (first, second, worst) => {
+  const visits = Object.entries({ first, second }).map(([name, states]) => ({
+    target: { ...SHOP, name },
+    periods: periods(...states.split(' ').map((state): Run => [state as Run[0], 30])),
+    backends: [],
+  }));
+  expect(worstVisit(visits)?.target.name).toBe(worst);
+});
+
+it('reports the present, and names a target outside the default namespace with its namespace', () => {
+  const headlineAfter = (...runs: Run[]) => {
+    const visit = { target: { ...SHOP, namespace: 'dev' }, periods: periods(...runs), backends: [] };
+    return visitorsHeadline({ visits: [visit], changes: periods(['failing', 30], ['ok', 30]), marks: [] }, 60_000, false);
+  };
+  expect(headlineAfter(['ok', 30], ['failing', 30])).toBe('`dev/shop` isn’t serving visitors');
+  expect(headlineAfter(['failing', 30], ['ok', 30])).toBeUndefined();
+});
+
+it('counts no rate for a target whose visits have stopped', () => {
+  expect(visitRate([visitOf('shop', ['ok', 60]), visitOf('web', ['ok', 9])], 60_000)).toBe(4);
 });

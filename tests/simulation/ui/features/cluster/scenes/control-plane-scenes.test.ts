@@ -22,6 +22,7 @@ import { GRANT_PATHS, grantOf, writtenFocus, type RbacObjects } from '../../../.
 import { isPreassigned, needsOf } from '../../../../../../src/ui/features/cluster/scenes/scheduling/pod-needs.ts';
 import { failingProbeOf } from '../../../../../../src/ui/features/cluster/scenes/workloads/workload-facts.ts';
 import { resumedCluster, type Student } from '../../../../student.ts';
+import { requestHeadline } from '../../../../../../src/ui/features/cluster/scenes/access/access-headline.ts';
 
 let student: Student;
 const spans: Span[] = [];
@@ -67,6 +68,20 @@ test.each([
 ])('kubectl %s has the stages %s', async (line, expected) => {
   const { stages, exitCode } = await access(line);
   expect([stages.map(({ state }) => state).join(' '), exitCode]).toEqual([expected, Number(expected.includes('faulty'))]);
+});
+
+test.each([
+  ['create configmap told', 'The API server accepted the request', 'Written'],
+  ['create configmap untold --dry-run=server', 'The API server accepted the request', 'Nothing stored'],
+  ['get configmap taken', 'The API server accepted the request', 'Read'],
+  ['create configmap taken', 'The API server responded with 409', 'The key already exists'],
+  ['create configmap Two', 'The request stopped at validation', 'Not reached'],
+  ['create configmap two -n nowhere', 'The request stopped at admission', 'Not reached'],
+  ['auth can-i list pods --as=ada', 'This request would be allowed', 'Nothing stored'],
+  ['auth can-i delete pods --as=ada', 'This request would be forbidden', 'Not reached'],
+])('kubectl %s has the headline "%s", and etcd’s stage says "%s"', async (line, headline, result) => {
+  const request = await access(line);
+  expect([requestHeadline(request), request.stages[4]!.result]).toEqual([headline, result]);
 });
 
 test.each([

@@ -32,3 +32,22 @@ describe('the charts of a pod', () => {
     expect(caveatOf({ kind: 'pod', pod: { ...pod, spec: { containers: [] } } }, undefined)).toBe('unscheduled');
   });
 });
+
+test('a component has its own chart after that of its election, and a container only its latest', () => {
+  const of = (kind: Lifecycle['kind'], name: string, state = 'running'): Lifecycle => ({ kind, name, state, transitions: [] });
+  const all = [
+    ...['etcd', 'kube-scheduler', 'kubelet'].map((name) => of('component', name)),
+    ...['kube-scheduler', 'kube-controller-manager'].map((name) => of('leader-election', name)),
+    of('etcd-member', 'a'),
+    of('container', 'shop/web/app', 'exited'),
+    of('container', 'shop/web/app'),
+  ];
+  const chartsOf = (component: string) =>
+    lifecyclesOf({ kind: 'component', machine: 'a', component }, all).map(({ kind, name }) => `${kind} ${name}`);
+  expect(['etcd', 'kube-scheduler', 'kubelet'].map(chartsOf)).toEqual([
+    ['etcd-member a', 'component etcd'],
+    ['leader-election kube-scheduler', 'component kube-scheduler'],
+    ['component kubelet'],
+  ]);
+  expect(lifecyclesOf({ kind: 'container', machine: 'a', name: 'shop/web/app' }, all)).toMatchObject([{ state: 'running' }]);
+});

@@ -150,3 +150,44 @@ test("the scene finds a Service by its name, and otherwise prefers the user's ne
 test('of many pods, the unusual ones stay in view, in their order', () => {
   expect(mostRelevant([1, 2, 3, 4, -5, 6, -7], 4, (n) => n > 0)).toEqual([1, 2, -5, -7]);
 });
+
+test('a Service with two ports uses the rule and the target of the chosen one, and only its own namespace', () => {
+  const web = service({
+    ports: [
+      { name: 'http', port: 80 },
+      { name: 'dns', port: 53, protocol: 'UDP' },
+    ],
+  });
+  const sliceIn = (namespace: string, n: number) => ({
+    metadata: { name: 'web-x', namespace, labels: { 'kubernetes.io/service-name': 'web' } },
+    endpoints: [{ addresses: [ip(n)], targetRef: { name: `web-${n}` } }],
+    ports: [
+      { name: 'http', port: 8080 },
+      { name: 'dns', port: 5353 },
+    ],
+  });
+  const stranger = { ...pod({ n: 9 }), metadata: { name: 'web-9', namespace: 'shop', labels: { app: 'web' } } };
+  const facts = {
+    key: 'default/web',
+    service: web,
+    slices: [sliceIn('default', 3), sliceIn('shop', 9)],
+    pods: [pod({ n: 3 }), stranger],
+    node: 'worker-1',
+    rules: [
+      rule([3], { comment: 'default/web:http' }),
+      rule([], { comment: 'default/web:dns', port: 53, backends: [{ address: ip(3), port: 5353 }] }),
+    ],
+    formerPodAt: () => undefined,
+  };
+  expect(entriesOf(web).map(entryId)).toEqual(['ClusterIP 10.96.0.7:80', 'ClusterIP 10.96.0.7:53/UDP']);
+  expect(entriesOf(web).map((entry) => servicePaths({ ...facts, entry }).paths)).toMatchObject([
+    [{ name: 'web-3', status: 'ready', rule: { port: 8080, isStale: false } }],
+    [{ name: 'web-3', status: 'ready', rule: { port: 5353, isStale: false } }],
+  ]);
+});
+
+test('an ExternalName Service names its target', () => {
+  expect(shown(service({ clusterIP: '', externalName: 'db.example', selector: {} }), [], [])).toEqual([
+    'web is a DNS alias for db.example',
+  ]);
+});
