@@ -12,7 +12,7 @@ function cutOff(): string[] {
   return parts.filter((part) => part.scrollWidth > part.clientWidth).map((part) => `${part.className}: ${part.textContent}`);
 }
 
-test('a crowded strip is legible on a laptop and a phone, in both languages', async () => {
+test('a crowded strip is legible on a laptop and a phone, in both languages, and keeps its targets apart', async () => {
   const served = await serveFakeLab();
   const profile = await createProfile();
   const { context, page } = await profile.launch();
@@ -40,4 +40,26 @@ test('a crowded strip is legible on a laptop and a phone, in both languages', as
     }
   }
   expect(await seriousViolations(page)).toEqual([]);
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${served.url}?fake-visitors&lang=en`);
+  await page.locator('.availability [data-lane=changes]').waitFor();
+  const failing = 'monitoring/kube-prometheus-stack-grafana';
+  expect(
+    (await page.locator('.availability :is(.name, .verdict)').allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
+  ).toEqual([
+    'Visitors shop',
+    'Was partly failing for 6 min 5 s',
+    `Visitors Ingress ${failing}`,
+    'Down for 6 min 30 s',
+    'Changes write to the API',
+    'Back after 6 s',
+  ]);
+  expect(await page.locator('.map .visitors .target').textContent()).toMatch(new RegExp(`Ingress\\s+${failing}\\s+\\+1`));
+  await page.evaluate('lab.visitors.stop = async (target) => void (globalThis.stopped = target); undefined');
+  await page.locator('[data-does=choose-targets]').click();
+  await page.getByRole('menuitemcheckbox', { name: `Ingress ${failing}`, checked: true }).click();
+  await expect
+    .poll(() => page.evaluate('globalThis.stopped'))
+    .toEqual({ kind: 'Ingress', namespace: 'monitoring', name: 'kube-prometheus-stack-grafana' });
 });

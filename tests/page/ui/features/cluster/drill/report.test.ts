@@ -141,3 +141,28 @@ test('it isn’t offered while the learner has to find a fault', async () => {
   await tab.page.evaluate(() => (location.hash = 'drill'));
   await shows('could give away an answer');
 });
+
+test('each row shows its own results, and opens its own finding and replay', async () => {
+  const row = (title: string) => tab.page.locator('.trials li').filter({ has: tab.page.getByRole('button', { name: title }) });
+  const texts = async (title: string, selector: string) => (await row(title).locator(selector).allInnerTexts()).map((text) => text.trim());
+  await open();
+  await begin();
+  await report(SHOP_TRIALS.length);
+  await row('Power off worker-2').locator('.finding').waitFor();
+  expect(await texts('Power off control-plane-1', '.result')).toEqual(['No outage', 'Back after 7 s', 'Back after 18 s']);
+  expect(await texts('Power off worker-2', '.flag')).toEqual(['Single point of failure']);
+  expect(await texts('Drain worker-2', '.flag')).toEqual(['Drain blocked']);
+  expect(await texts('Power off worker-1 or worker-3', '.flag')).toEqual(['2 trials']);
+  expect((await texts('Power off worker-2', '.target')).join()).toMatch(
+    /^Service default\/cart\s+Down,Service default\/shop\s+Partly failing for 50 s$/,
+  );
+
+  await button('Power off worker-2').click();
+  await tab.page.locator('.finding').waitFor({ state: 'detached' });
+  await button('Drain worker-2').click();
+  await row('Drain worker-2').locator('.finding').waitFor();
+  expect((await texts('Drain worker-2', 'dd'))[0]).toMatch(/minAvailable: 1 forbids evicting the.*cart/s);
+  await button('Watch it').click();
+  await tab.page.getByRole('heading', { name: 'Copy Drain worker-2' }).waitFor();
+  expect(tab.errors.splice(0)).toEqual([]);
+});

@@ -54,6 +54,10 @@ describe('the scenes', () => {
       expect(await seriousViolations(page)).toEqual([]);
       await page.locator('[data-container="crash"]').press('Enter');
       await page.locator('aside').getByRole('timer').waitFor();
+      await page.locator('aside').getByTitle('kubectl logs crash -c crash --previous', { exact: true }).waitFor();
+      expect(await page.locator('[data-container="crash"]').textContent()).toMatch(
+        /busybox\s+exit code 1 · \d restarts? · retry in \d+\ss/,
+      );
     });
 
     await step('chooses another node and pod, and shows a frozen kubelet', async () => {

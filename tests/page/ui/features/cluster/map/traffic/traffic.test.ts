@@ -30,4 +30,11 @@ test('the map shows who calls whom, the policy that refuses it, and the last ans
   await tell('call', 'server', 1, { 'call.outcome': 'ok', 'call.answer': '<b>fine</b>' });
   await page.getByRole('list', { name: 'Outgoing calls' }).getByText('<b>fine</b>').waitFor();
   expect(await page.getByRole('button', { name: 'deny' }).count()).toBe(0);
+
+  await page.getByRole('list', { name: 'Outgoing calls' }).getByRole('button', { name: 'coredns' }).click();
+  const incoming = page.getByRole('list', { name: 'Calls to coredns' });
+  await incoming.getByRole('button', { name: 'web' }).waitFor();
+  await tell('policy.refused', 'kernel', 2, { 'policy.names': 'kube-system/deny' });
+  await incoming.getByRole('button', { name: 'deny' }).click();
+  await expect.poll(() => new URL(page.url()).hash).toBe('#dashboard/networkpolicies/kube-system/deny');
 });
