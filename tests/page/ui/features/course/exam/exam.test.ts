@@ -68,11 +68,13 @@ describe('mock exams', () => {
   /** Saves records as another tab would. */
   const store = (name: string, records: object) =>
     open.page.evaluate(
-      ([key, newValue]) => {
-        localStorage.setItem(`${key}@${location.pathname}`, newValue);
+      ([kind, all]) => {
+        const key = `tabernetes-${kind}@${location.pathname}`;
+        const newValue = JSON.stringify({ format: 2, ...JSON.parse(localStorage.getItem(key) ?? '{}'), [kind]: all });
+        localStorage.setItem(key, newValue);
         dispatchEvent(new StorageEvent('storage', { newValue }));
       },
-      [`tabernetes-${name}`, JSON.stringify({ format: 2, [name]: records })] as const,
+      [name, records] as const,
     );
 
   /** Opens an earlier exam's result from the list in Practice. */
@@ -204,6 +206,11 @@ describe('mock exams', () => {
     await working();
     await open.page.evaluate(() => lab.practice.close());
     await part('.practice').waitFor();
+    // Delete these attempts, because another test counts the stored ones.
+    await button('Learn').click();
+    await button('Reset progress…').click();
+    await button('Reset progress').click();
+    await expect.poll(() => storedValues(open.page, 'attempts', '')).toEqual([]);
     expect(open.errors).toEqual([]);
   });
 
