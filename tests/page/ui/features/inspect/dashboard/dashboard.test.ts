@@ -11,6 +11,7 @@ import { ACTIONS } from '../../../../../../src/ui/features/inspect/dashboard/act
 import { seriousViolations } from '../../../../axe.ts';
 import { collectErrors, createProfile, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { serveLab } from '../../../../serve.ts';
 import { step, STORY } from '../../../../story.ts';
 import { CURRENT_VERSION } from '../../../../lab-page.ts';
@@ -63,6 +64,8 @@ describe('the dashboard', () => {
     tried.add(name);
   }
   const region = (name: string) => page.getByRole('region', { name, exact: true });
+  const textOf = (name: string) => expect.poll(async () => (await region(name).innerText()).replace(/\s+/g, ' '));
+  const cutOff = () => cutOffIn(region('Dashboard'));
 
   beforeAll(async () => {
     served = await serveLab();
@@ -86,6 +89,7 @@ describe('the dashboard', () => {
     await step('scales, and says the same in kubectl', async () => {
       await open('#dashboard/deployments/default/web');
       await act('Scale', async () => {
+        expect(await page.getByRole('spinbutton', { name: 'Replicas' }).inputValue()).toBe('2');
         await page.getByRole('spinbutton', { name: 'Replicas' }).fill('3');
         await page.getByText('kubectl scale deployment/web --replicas=3').waitFor();
         await page.getByRole('spinbutton', { name: 'Replicas' }).press('Enter');
@@ -121,9 +125,12 @@ describe('the dashboard', () => {
       await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();
       await kubectl('rollout status deployment/web');
       expect(await kubectl('get deployment web -o jsonpath={.spec.template.spec.containers[0].image}')).toBe('nginx:1.25');
+      await textOf('Revisions').toMatch(/^Revisions 4 nginx:1\.25 \w+ ago current 3 nginx:1\.999 \w+ ago Roll back to 3 1 nginx:1\.25 /);
       await kubectl('set image deployment/web nginx=nginx:1.998');
       await region('Pods').getByText('nginx:1.998, new, from').waitFor();
+      await region('Pods').getByText('nginx:1.25, old, from').first().waitFor();
       await act('Roll back');
+      await page.getByText('Rolling back to revision 4.').waitFor();
       await expectField('deployment/web', '.spec.template.spec.containers[0].image').toBe('nginx:1.25');
       await kubectl('rollout status deployment/web');
     });
@@ -137,7 +144,28 @@ describe('the dashboard', () => {
       await log.getByText('ready for start up').first().waitFor();
       const [file] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
       expect(await readFile(await file.path(), 'utf8')).toMatch(/ web-.*ready for start up/);
+      expect(await cutOff()).toEqual([]);
       expect(await seriousViolations(page)).toEqual([]);
+    });
+
+    await step('narrows the log to one pod and one line, with or without its time', async () => {
+      const lines = () => expect.poll(() => page.getByRole('log', { name: 'Logs' }).locator('div').allTextContents());
+      const pod = page.getByLabel('Pod', { exact: true });
+      await expect.poll(() => pod.locator('option').count()).toBe(4);
+      await page.getByLabel('Search logs').fill('READY for start');
+      await lines().toHaveLength(3);
+      await pod.selectOption({ index: 2 });
+      const suffix = (await pod.inputValue()).split('-').at(-1)!;
+      await lines().toEqual([expect.stringMatching(new RegExp(`^\\d\\d:\\d\\d:\\d\\d +${suffix} .*ready for start up`))]);
+      await page.getByLabel('timestamps').uncheck();
+      await lines().toEqual([expect.stringMatching(new RegExp(`^${suffix} `))]);
+    });
+
+    await step('shows the status in the YAML only on request', async () => {
+      await textOf('YAML').toContain('replicas: 3');
+      await textOf('YAML').not.toContain('readyReplicas');
+      await page.getByLabel('include status').check();
+      await textOf('YAML').toContain('readyReplicas: 3');
     });
 
     await step('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
@@ -154,6 +182,12 @@ describe('the dashboard', () => {
       await button('Apply…').click();
       await page.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
       await change('replicas: many', 'replicas: 2');
+      await button('Apply…').click();
+      await page.getByText('+   replicas: 2').waitFor();
+      await page.getByText('−   replicas: 3').waitFor();
+      await button('Keep editing').click();
+      expect(await editorText(field)).toContain('replicas: 2');
+      expect(await kubectl('get deployment web -o jsonpath={.spec.replicas}')).toBe('3');
       await button('Apply…').click();
       await page.getByText('+   replicas: 2').waitFor();
       expect(await page.getByRole('group', { name: 'Changes' }).textContent()).not.toContain('managedFields');
@@ -236,6 +270,7 @@ describe('the dashboard', () => {
       await region('Jobs').getByRole('button', { name: 'example-by-hand' }).waitFor();
       await act('Run now');
       await region('Jobs').getByRole('button', { name: 'example-by-hand' }).nth(1).waitFor();
+      await textOf('Jobs').toMatch(/example-by-hand-\w+ \w+ ago, complete/);
       await act('Suspend');
       await expectField('cronjob/example', '.spec.suspend').toBe('true');
       await act('Resume');
@@ -260,9 +295,115 @@ describe('the dashboard', () => {
       await expect.poll(() => remove.isDisabled()).toBe(false);
       await open('#dashboard/roles/default/reader');
       await expect.poll(() => region('Permissions').getByRole('cell').allInnerTexts()).toEqual(['apps', 'deployments', 'get, list, watch']);
+      await open('#dashboard/rolebindings/default/reader');
+      await textOf('Permissions').toBe('Permissions Role reader ServiceAccount default');
     });
 
     expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
+  });
+
+  test('a list works on the chosen namespace and the rows that match', STORY, async () => {
+    const names = () => expect.poll(() => region('ConfigMaps').locator('.name').allTextContents());
+    const stored = () => expectField('configmaps -n shop', '.items[*].metadata.name');
+    const filter = page.getByLabel('Filter the rows');
+    await kubectl('create namespace shop');
+    for (const name of ['item-a', 'item-b', 'price']) await kubectl(`create configmap ${name} -n shop`);
+
+    await step('sorts in both directions, and filters', async () => {
+      await open('#dashboard/configmaps/default');
+      await page.getByLabel('Namespace', { exact: true }).selectOption('shop');
+      await page.getByText('kubectl get configmaps -n shop').waitFor();
+      await names().toEqual(['item-a', 'item-b', 'kube-root-ca.crt', 'price']);
+      await button('Name').click({ clickCount: 2 });
+      await names().toEqual(['price', 'kube-root-ca.crt', 'item-b', 'item-a']);
+      await filter.fill('nothing');
+      await page.getByText('None of the 4 rows matches the filter.').waitFor();
+      await button('Show all rows').click();
+      await names().toHaveLength(4);
+    });
+
+    await step('deletes nothing on Cancel, and selects only the matching rows', async () => {
+      await button('Actions: price').click();
+      await button('Delete').click();
+      await button('Cancel').click();
+      await button('Close').click();
+      await page.getByLabel('Select price').check();
+      await button('Delete').click();
+      await button('Cancel').click();
+      await button('Clear selection').click();
+      await filter.fill('item');
+      await page.getByLabel('Select all rows').check();
+      await button('Delete').click();
+      await button('Delete 2 objects and their dependents').click();
+      await page.getByText('kubectl delete configmaps item-a item-b -n shop').waitFor();
+      await stored().toBe('kube-root-ca.crt price');
+    });
+
+    await step('creates an object there, and leads back to the list', async () => {
+      await button('Create…').click();
+      await button('Check').click();
+      await button('Create').click();
+      await page.getByRole('article', { name: 'ConfigMap example' }).waitFor();
+      await textOf('Data').toMatch(/colour Copy blue$/);
+      await stored().toBe('example kube-root-ca.crt price');
+      await page.getByRole('article').getByRole('button', { name: 'shop', exact: true }).click();
+      await page.getByText('kubectl get configmaps -n shop').waitFor();
+    });
+
+    await step('offers a command and all namespaces when it is empty', async () => {
+      await open('#dashboard/deployments/shop');
+      await page.getByText('kubectl create deployment web --image=nginx --replicas=2 -n shop').waitFor();
+      await button('All namespaces').click();
+      await page.getByLabel('wide', { exact: true }).check();
+      await page.getByText('kubectl get deployments -A -o wide').waitFor();
+      await textOf('Deployments').toMatch(/coredns kube-system .*k8s-app=kube-dns/);
+      expect(await cutOff()).toEqual([]);
+      await region('Deployments').getByRole('button', { name: 'coredns', exact: true }).click();
+      await page.getByText('kubectl describe deployment/coredns -n kube-system').waitFor();
+      await textOf('About').toContain('Exposed by Service kube-dns, port 53');
+    });
+    await kubectl('delete namespace shop --wait=false');
+  });
+
+  test("lists an object's own events and the cluster's warnings, newest first", async () => {
+    const nowMs = await page.evaluate(() => lab.time.now);
+    const event = (number: number, kind = 'ConfigMap', name = 'noted') => ({
+      apiVersion: 'v1',
+      kind: 'Event',
+      metadata: { name: `noted-${number}` },
+      involvedObject: { kind, name, namespace: 'kube-node-lease' },
+      type: number === 6 || number === 7 ? 'Warning' : 'Normal',
+      reason: 'Noted',
+      message: `note ${number}`,
+      count: number === 7 ? 3 : 1,
+      lastTimestamp: new Date(nowMs + (number - 7) * 1_000).toISOString().replace(/\.\d+/, ''),
+    });
+    const items = [...[1, 2, 3, 4, 5, 6, 7].map((number) => event(number)), event(8, 'Secret'), event(9, 'ConfigMap', 'other')];
+    const notes = () => expect.poll(() => page.getByText(/^note \d/).allTextContents());
+    await kubectl('create configmap noted -n kube-node-lease');
+    await kubectl(`create -n kube-node-lease -f - <<< '${JSON.stringify({ apiVersion: 'v1', kind: 'List', items })}'`);
+    await open('#dashboard/overview');
+    await notes().toEqual(['note 7', 'note 6']);
+    await button('noted').first().click();
+    await notes().toEqual(['note 7 (×3)', 'note 6', 'note 5', 'note 4', 'note 3', 'note 2']);
+    expect(await region('Events').locator('.bad').count()).toBe(2);
+    await button('1 older event').click();
+    await page.getByText('note 1', { exact: true }).waitFor();
+  });
+
+  test('the search opens the result that the arrow keys choose', async () => {
+    await open('#dashboard/overview');
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search' }).fill('machine on the map worker-');
+    await page.getByRole('option', { name: 'worker-2 machine on the map' }).waitFor();
+    for (const key of ['ArrowDown', 'ArrowUp', 'ArrowDown']) await page.keyboard.press(key);
+    await page.getByRole('option', { name: 'worker-2 machine on the map', selected: true }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.waitForURL(/#map\/machine\/worker-2/);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search' }).fill('coredns deployment');
+    await page.getByRole('option', { name: 'coredns Deployment in kube-system' }).click();
+    await page.getByText('kubectl describe deployment/coredns -n kube-system').waitFor();
   });
 
   test('is told apart from kubectl and curl at the API server', async () => {
@@ -299,6 +440,7 @@ describe('the dashboard', () => {
     await log.getByText('second').waitFor();
     await region('Why?').getByText('bypassed the scheduler').waitFor();
     await expect.poll(() => region('Containers').innerText()).toMatch(/prepare \(init\)\s+busybox\s+Completed, exit code 0/);
+    await textOf('Containers').toMatch(/twice busybox running, \w+ 1 Completed, exit code 0 Shell/);
     await page.getByLabel('previous container').check();
     await log.getByText('first').waitFor();
     await page.getByLabel('previous container').uncheck();
@@ -376,6 +518,11 @@ describe('the dashboard', () => {
     await region('Data').getByText('••••••••').waitFor();
     await region('Data').getByRole('button', { name: 'Show' }).click();
     await region('Data').getByText('s3cret').waitFor();
+    await region('Data').getByRole('button', { name: 'Hide' }).click();
+    await region('Data').getByText('••••••••').waitFor();
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await region('Data').getByRole('button', { name: 'Copy' }).click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('s3cret');
     await region('Data').getByText('base64-encoded, not encrypted').waitFor();
     expect(await region('YAML').innerText()).not.toContain(btoa('s3cret'));
     await button('Show with values').click();
