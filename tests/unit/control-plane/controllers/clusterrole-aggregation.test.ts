@@ -17,7 +17,10 @@ it('a ClusterRole with an aggregationRule has each rule of the chosen roles once
     rules: [],
   };
   const roles = [all, role('z', 'a', 'pods', 'nodes'), role('b', 'a', 'pods', 'jobs'), role('c', 'other', 'secrets')];
-  const either = { ...all, aggregationRule: { clusterRoleSelectors: [{ matchLabels: { other: 'yes' } }, { matchLabels: { a: 'yes' } }] } };
+  const either: ClusterRole = {
+    ...all,
+    aggregationRule: { clusterRoleSelectors: [{ matchLabels: { other: 'yes' } }, { matchLabels: { a: 'yes' } }] },
+  };
   expect(aggregatedRules(either, roles).map(({ resources }) => resources![0])).toEqual(['secrets', 'pods', 'jobs', 'nodes']);
   expect(aggregatedRules(all, roles).map(({ resources }) => resources![0])).toEqual(['pods', 'jobs', 'nodes']);
 });

@@ -8,7 +8,7 @@ const TASK = 'deployment-with-probe';
 
 afterEach(() => void vi.restoreAllMocks());
 
-/** Loads the page anew. A task that has never been opened gets the seed 500. */
+/** Loads the page again. A task that has never been opened gets the seed 500. */
 function openTab(device: FakeDevice) {
   device.locks.clear();
   vi.spyOn(TaskSession.prototype, 'setUp').mockResolvedValue();

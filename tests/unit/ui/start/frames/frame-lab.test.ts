@@ -19,10 +19,14 @@ test.each([
   [1, [1], -100_003, -100_001],
 ])('the frame with the shells %i sees only its own saved tabs, and stores a copy among them', async (shells, seen, number, copyOf) => {
   const { terminal, openShell } = frame(shells);
-  const chooseTab = vi.fn((_saved: readonly { number: number }[]) => ({ tab: { number: 3, title: '' }, copyOf: 1 }));
+  const chooseTab = vi.fn((_saved: readonly { number: number }[]) => ({
+    tab: { number: 3, title: '' },
+    copyOf: 1,
+    showsEarlierOutput: false,
+  }));
   await openShell({ chooseTab });
   const saved = [1, -100_001, 2, -200_001].map((each) => ({ number: each, title: '' }));
-  expect(terminal.mock.lastCall![3]!.chooseTab!(saved)).toEqual({ tab: { number, title: '' }, copyOf });
+  expect(terminal.mock.lastCall![3]!.chooseTab!(saved)).toEqual({ tab: { number, title: '' }, copyOf, showsEarlierOutput: false });
   expect(chooseTab.mock.lastCall![0].map((tab) => tab.number)).toEqual(seen);
 });
 

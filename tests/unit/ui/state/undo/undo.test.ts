@@ -64,7 +64,7 @@ test('a step’s mark comes before its consequences, and going back to a mark un
   await set(1, true);
   await set(2);
   await set(3, true);
-  expect(recording.moments.map((mark) => [mark.fact.message.join(' '), undo.stepAt(mark)?.label])).toEqual([
+  expect(recording.moments.map((mark) => ['message' in mark.fact && mark.fact.message.join(' '), undo.stepAt(mark)?.label])).toEqual([
     ['before set 1', 'set 1'],
     ['ready', 'set 2'],
     ['before set 2', 'set 2'],

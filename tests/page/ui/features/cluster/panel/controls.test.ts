@@ -162,7 +162,7 @@ test('the Faults panel offers only the remedy for a frozen component', async () 
   await panel().getByText('There are no active faults.').waitFor();
 });
 
-test('Settings adds a named host, and removes one or boots anew only after a confirmation', async () => {
+test('Settings adds a named host, and removes one or boots again only after a confirmation', async () => {
   onTestFinished(load);
   await page.evaluate(
     `emit('machine', { name: 'spare', roles: ['host'], power: 'on', state: 'running', address: '10.0.0.101', zone: 'zone-a', components: [] })`,

@@ -260,7 +260,7 @@ describe('the lesson view', () => {
     });
   });
 
-  test('grades every kind of question, and offers a way on at each obstacle', STORY, async () => {
+  test('grades every kind of question, and offers a way past each obstacle', STORY, async () => {
     const button = (name: string) => lesson.part('button').filter({ hasText: name });
     const left = () => textOf(lesson.part('[data-left]'));
     async function continueTo(place: number): Promise<void> {

@@ -22,7 +22,7 @@ test('the workload that was edited last comes first, and a bare pod last', () =>
   expect(roots.map(({ key }) => key)).toEqual(['shop/Deployment/scaled', 'shop/Deployment/new', 'shop/Deployment/old', 'shop/Pod/bare']);
 });
 
-test('ReplicaSets stand in the order of their revisions, also after a rollback, each with its own pods', () => {
+test('ReplicaSets are in the order of their revisions, also after a rollback, each with its own pods', () => {
   const set = (name: string, created: number, revision: string) =>
     workload(name, created, { ...ownedBy('Deployment', 'web'), annotations: { 'deployment.kubernetes.io/revision': revision } });
   const pods = ['a', 'c'].map((name) => podOf(`shop/${name}-1`, { metadata: ownedBy('ReplicaSet', name) }));

@@ -122,7 +122,7 @@ test('Run now makes a Job from the template, which the CronJob owns', async () =
   });
 });
 
-test('Drain cordons first, leaves the pods that belong to the node, and goes on after a refusal', async () => {
+test('Drain cordons first, leaves the pods that belong to the node, and continues after a refusal', async () => {
   const pod = (name: string, kind?: string, deletionTimestamp?: string) => ({
     metadata: { name, namespace: 'shop', deletionTimestamp, ownerReferences: kind && [{ kind }] },
   });
