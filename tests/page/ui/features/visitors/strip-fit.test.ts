@@ -55,6 +55,13 @@ test('a crowded strip is legible on a laptop and a phone, in both languages, and
     'Changes write to the API',
     'Back after 6 s',
   ]);
+  // The outage begins at the first fault's mark, and lasts until the end of the lane.
+  const track = page.locator('.availability .track').nth(1);
+  const [lane, outage, mark] = await Promise.all(
+    [track, track.locator('.failing'), track.locator('i').first()].map((part) => part.boundingBox()),
+  );
+  expect(Math.abs(outage!.x - mark!.x)).toBeLessThan(3);
+  expect(Math.abs(outage!.x + outage!.width - (lane!.x + lane!.width))).toBeLessThan(3);
   expect(await page.locator('.map .visitors .target').textContent()).toMatch(new RegExp(`Ingress\\s+${failing}\\s+\\+1`));
   await page.evaluate('lab.visitors.stop = async (target) => void (globalThis.stopped = target); undefined');
   await page.locator('[data-does=choose-targets]').click();

@@ -6,6 +6,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -47,6 +48,8 @@ describe('comparing two shapes', () => {
       expect(await row('Lose two control plane nodes')).toMatch(/no quorum.*one API server is enough/s);
       await opened.page.getByRole('radio', { name: '3 or 5 members' }).click();
       expect(await row('Machines needed')).toMatch(/3.*5/s);
+      expect(await row('Lose two etcd members')).toMatch(/no quorum.*kubectl works/s);
+      expect(await region('Right').innerText()).toMatch(/\(quorum\): 3\sof\s5/);
       expect(await seriousViolations(opened.page)).toEqual([]);
     });
 
@@ -68,6 +71,15 @@ describe('comparing two shapes', () => {
       await button('Step 1 s').dblclick();
       await until('two steps', async () => (await timeOf('Left')) === bootedMs + 2_000);
       expect(await timeOf('Right')).toBe(bootedMs + 2_000);
+
+      // A busy computer can only make the clock slower.
+      await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.5');
+      const resumedAtMs = performance.now();
+      await resume().click();
+      await until('a second has passed', async () => (await timeOf('Left')) >= bootedMs + 3_000);
+      const passedMs = (await pause()) - (bootedMs + 2_000);
+      expect(passedMs).toBeLessThan(0.75 * (performance.now() - resumedAtMs));
+
       await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
       await resume().click();
       for (const side of ['Left', 'Right']) await visits(side).getByText('No outage').waitFor();
@@ -102,6 +114,31 @@ describe('comparing two shapes', () => {
       await opened.page.keyboard.press('Enter');
       await visits('Right').getByText('Down for').waitFor();
       expect(await visits('Left').innerText()).toContain('No outage');
+    });
+
+    await step('a zone’s switch stands for its machines in both, and the latest mark comes first', async () => {
+      const zone = opened.page.getByRole('checkbox', { name: 'all of zone-a' });
+      const checked = () => opened.page.locator('.compare label:has(:checked)').allTextContents();
+      const latestMark = () =>
+        opened.page
+          .getByRole('list', { name: 'What happened' })
+          .getByText(/ (on|off)$/)
+          .first()
+          .textContent();
+      const machinesOff = (side: string) => region(side).locator('.machine.hatched > b').allTextContents();
+      await opened.page.getByRole('checkbox', { name: 'control-plane-2 External only' }).waitFor();
+      await opened.page.getByRole('checkbox', { name: 'control-plane-1' }).check();
+      expect(await zone.isChecked()).toBe(false);
+      await zone.check();
+      await expect.poll(() => machinesOff('Left')).toEqual(['control-plane']);
+      await expect.poll(() => machinesOff('Right')).toEqual(['control-plane-1', 'etcd-1']);
+      expect(await checked()).toHaveLength(3);
+      expect(await latestMark()).toMatch(/^\d\d:\d\d:\d\d worker-1, etcd-1 off$/);
+      await zone.uncheck();
+      await expect.poll(checked).toEqual([]);
+      await expect.poll(() => machinesOff('Right')).toEqual([]);
+      expect(await latestMark()).toMatch(/ control-plane-1, worker-1, etcd-1 on$/);
+      await expect.poll(() => cutOffIn(opened.page.locator('.compare'))).toEqual([]);
     });
 
     await step("the reader's own stood still, and goes on as it was", async () => {

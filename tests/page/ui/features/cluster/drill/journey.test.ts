@@ -27,6 +27,28 @@ test('shows the first row, cancels, plays the trial on a copy, and leaves the cl
   await row.getByRole('button', { name: 'Watch it' }).click();
   await page.locator('.trial-replay .availability').getByText('worker-1 off').first().waitFor();
   expect(await page.locator('header .status').innerText()).toContain('Watching a copy');
+
+  const bar = page.getByRole('region', { name: 'The copy’s time' });
+  const press = (name: string) => bar.getByRole('button', { name }).click();
+  const slowSpeed = bar.getByText(/^actual speed: 0(\.\d+)?×$/);
+  // The trial may have ended by now, which pauses the copy, so the bar is tried on a slow second run.
+  await bar.getByLabel('Speed').selectOption('0.5');
+  const firstMap = await page.locator('.copy-map').elementHandle();
+  await press('Play again');
+  await firstMap!.waitForElementState('hidden');
+  await slowSpeed.waitFor();
+  expect(await bar.getByLabel('Speed').inputValue()).toBe('0.5');
+  await press('Pause');
+  await bar.getByText('actual speed').waitFor({ state: 'detached' });
+  await page.locator('.copy-map article[data-machine="worker-2"] .title').click();
+  const details = page.getByRole('complementary', { name: 'Details of the copy' });
+  await details.getByRole('heading', { name: 'worker-2' }).waitFor();
+  expect(await details.getByRole('button', { name: 'Power off' }).count()).toBe(0);
+  await details.getByRole('button', { name: 'Close' }).click();
+  await details.waitFor({ state: 'detached' });
+  await press('Resume');
+  await slowSpeed.waitFor();
+
   await page.goBack();
   await page.getByText('It stopped after').waitFor();
   await until('the copies’ workers have ended', () => page.workers().length <= workers);

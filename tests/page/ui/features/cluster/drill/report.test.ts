@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DrillOptions, DrillReport, DrillStart } from '#lab';
 import { SHOP_TRIALS } from '../../../../../unit/ui/model/drill/trials.ts';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { openRecordedPage, SIZES, type RecordedPage } from '../../../../recorded-page.ts';
 
 declare global {
@@ -71,6 +72,9 @@ test.each(SIZES.map((size, at) => ({ ...size, lang: at === 0 ? 'en' : 'de' })))(
     expect(await headline()).toMatch(/^(Two single points of failure|Zwei Single Points of Failure): worker-2 (and|und) lb-1$/);
     expect(await tab.page.locator('.finding .kind-chip').allInnerTexts()).toEqual(expect.arrayContaining(['cart', 'worker-2']));
     expect(await tab.page.locator('.drill, .trials, .line > *, .finding, .machine').evaluateAll(tooWide)).toEqual([]);
+    // In a table, the results' labels are only for screen readers.
+    const cutOff = async () => (await cutOffIn(tab.page.locator('.drill'))).filter((html) => !html.startsWith('<span class="label'));
+    await expect.poll(cutOff).toEqual([]);
     expect((await tab.page.locator('.line .label').first().boundingBox())!.width > 1, 'cards have labels').toBe(size.width < 600);
     expect(await seriousViolations(tab.page)).toEqual([]);
     expect(tab.errors.splice(0)).toEqual([]);
@@ -88,6 +92,7 @@ test('rows keep their places under the pointer and the focus, and the drill outl
   await tab.page.mouse.move(0, 0);
   await report(3);
   await expect.poll(titles).toEqual(['Power off worker-1 or worker-3', 'Power off worker-2']);
+  expect(await tab.page.locator('.drill progress').evaluate((bar: HTMLProgressElement) => [bar.value, bar.max])).toEqual([3, 10]);
   await button('Cancel').focus();
   await expect.poll(titles).toEqual(['Power off worker-2', 'Power off worker-1 or worker-3']);
   await tab.page.goBack();
@@ -156,6 +161,10 @@ test('each row shows its own results, and opens its own finding and replay', asy
   expect((await texts('Power off worker-2', '.target')).join()).toMatch(
     /^Service default\/cart\s+Down,Service default\/shop\s+Partly failing for 50 s$/,
   );
+  expect((await texts('Power off worker-2', '.drawing .machine')).map((text) => text.replace(/\s+/g, ' '))).toEqual([
+    'worker-2 off cart-6d8f7c9b5d-h4x9t lost local volume cart-data',
+    'Replacement Created after 5 min 50 s. At the end of the trial: cart-6d8f7c9b5d-p6r2n Pending',
+  ]);
 
   await button('Power off worker-2').click();
   await tab.page.locator('.finding').waitFor({ state: 'detached' });

@@ -5,6 +5,7 @@
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { collectErrors, createProfile } from '../../../../chromium.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { serveFakeLab } from '../../../fake-lab/serve.ts';
 
 declare global {
@@ -27,6 +28,13 @@ function noteCalls(): void {
   const { fetch } = lab;
   const notingFetch: typeof fetch = async (input, init) => {
     if (init?.method === 'DELETE') labCalls.push([init.method, input]);
+    if (String(input).includes('/kube-system/events?fieldSelector=involvedObject.uid%3Duid-coredns-7f9c6d5b8-1wxyz'))
+      return Response.json({
+        items: [
+          { metadata: { name: 'first' }, type: 'Normal', reason: 'Started', message: 'Container started', count: 1 },
+          { metadata: { name: 'second' }, type: 'Warning', reason: 'Unhealthy', message: 'Probe failed', count: 2 },
+        ],
+      });
     return String(input).includes('/log?') ? new Response(String(input)) : fetch(input, init);
   };
   Object.assign(lab, noting('reset'), { fetch: notingFetch });
@@ -84,6 +92,13 @@ test('a pod’s panel reads, links to and deletes the pod in its own namespace',
     IP: '10.244.4.2',
     Owner: 'ReplicaSet/coredns-7f9c6d5b8',
   });
+  await expect
+    .poll(() =>
+      panel()
+        .locator('p', { hasText: /Container started|Probe failed/ })
+        .allInnerTexts(),
+    )
+    .toEqual(['Unhealthy (warning) Probe failed (×2)', 'Started Container started']);
   await log('Log of main').toBe(`${path}/log?container=main&tailLines=60`);
   await panel().getByRole('combobox', { name: 'Container' }).selectOption('side');
   await log('Log of side').toBe(`${path}/log?container=side&tailLines=60`);
@@ -114,6 +129,9 @@ test('a machine’s panel describes and breaks that machine, and leads to its co
   expect(await button('in the terminal').getAttribute('title')).toBe('ssh worker-2 journalctl -u containerd -n 20 --no-pager');
   await button('worker-2').click();
   await address().toBe('#map/machine/worker-2');
+  await facts().toMatchObject({ Ready: 'True' });
+  await button('worker-3').click();
+  await panel().getByRole('heading', { name: 'worker-2 ↔ worker-3' }).waitFor();
 });
 
 test('a component’s panel shows its role, and leads to those that it talks to', async () => {
@@ -162,6 +180,38 @@ test('the Faults panel offers only the remedy for a frozen component', async () 
   await panel().getByText('There are no active faults.').waitFor();
 });
 
+test('Repair in the Faults panel ends only the fault beside it', async () => {
+  onTestFinished(async () => void (await page.evaluate(`emit('faults', [])`)));
+  await go('map/faults');
+  const faults = ['worker-1', 'worker-2', 'worker-3'].map((machine) => ({ kind: 'disk', machine, fault: 'read-only' }));
+  await page.evaluate(`emit('faults', ${JSON.stringify(faults)})`);
+  await panel().getByRole('group', { name: 'Fault: worker-2' }).getByRole('button', { name: 'Repair' }).click();
+  await calls().toEqual([['fault', 'worker-2', 'none']]);
+});
+
+test('no panel cuts off its content, on a laptop or a phone', async () => {
+  onTestFinished(() => page.setViewportSize({ width: 1440, height: 900 }));
+  const lastTexts = {
+    'map/pod/default/crash-7f9c6d5b8-q2xkd': 'tailLines=60',
+    'map/machine/control-plane-2/etcd': 'etcd on control-plane-2 begins',
+    'map/machine/control-plane-1': 'Skew the clock',
+    'map/machine/control-plane-1/kube-apiserver': 'kube-apiserver on control-plane-1 begins',
+    'map/faults': 'Inject fault',
+    'map/cluster': 'Add blank host',
+  };
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 360, height: 740 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const [hash, text] of Object.entries(lastTexts)) {
+      await go(hash);
+      await panel().getByText(text).first().waitFor();
+      await expect.poll(() => cutOffIn(panel()), { message: `${hash} at ${size.width}` }).toEqual([]);
+    }
+  }
+});
+
 test('Settings adds a named host, and removes one or boots again only after a confirmation', async () => {
   onTestFinished(load);
   await page.evaluate(
@@ -200,6 +250,7 @@ test('New cluster passes on every customized field, and nothing after Cancel', a
     await dialog.getByLabel(label).selectOption(value);
   for (const [label, value] of Object.entries({ 'Control plane nodes': '5', 'Worker nodes': '2', Seed: '7', 'Blank hosts': 'db, cache' }))
     await dialog.getByLabel(label).fill(value);
+  await expect.poll(() => cutOffIn(dialog)).toEqual([]);
   await dialog.getByText('10 machines: 1 load balancer, 5 control plane nodes, 2 worker nodes, 2 hosts.').waitFor();
   await click('Create cluster…');
   await click('Delete and create');

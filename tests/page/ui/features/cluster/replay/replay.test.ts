@@ -4,6 +4,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { cutOffIn } from '../../../../in-sight.ts';
 import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { openScene, openTab } from '../../../../dock.ts';
 import { step, STORY } from '../../../../story.ts';
@@ -53,6 +54,10 @@ describe('in free play', () => {
       await expect.poll(position).toBeGreaterThan(1);
       await button('Next').click();
       await button('Play').waitFor();
+      await keyboard.press('Home');
+      for (const name of ['Next', 'Next', 'Next', 'Previous']) await button(name).click();
+      await expect.poll(position).toBe(3);
+      expect(await player().locator('.caption .position').textContent()).toContain(`3 of ${(await rows()).length}`);
       await keyboard.press('Escape');
       await expect.poll(rate).toBe(1);
       await expect.poll(() => button('Follow a request').evaluate((opener) => opener === document.activeElement)).toBe(true);
@@ -93,6 +98,11 @@ describe('in free play', () => {
       await expect.poll(caption).toContain('stores the new Pod solo');
       expect(await page.locator('[data-pod="default/solo"]').count()).toBe(0);
       expect(await rate()).toBe(1);
+      await beats.getByRole('button', { name: 'Next' }).click();
+      await expect.poll(caption).toMatch(/3 of 4:\s+The\s+scheduler/);
+      await beats.getByRole('button', { name: 'Back' }).click();
+      await expect.poll(caption).toContain('2 of 4');
+      await expect.poll(() => cutOffIn(beats)).toEqual([]);
       await page.keyboard.press('Escape');
       await page.locator('[data-pod="default/solo"]').waitFor();
       await open.run('kubectl delete pod solo --as=stranger');
@@ -102,6 +112,23 @@ describe('in free play', () => {
       await expect.poll(async () => (await rows()).at(-1)).toContain('403 Forbidden');
       await page.goBack();
       await expect.poll(caption).toContain('2 of 2');
+
+      await button('Exit replay').click();
+      await beats.waitFor({ state: 'detached' });
+      await button('Replay an earlier command').click();
+      const commands = page.getByRole('menuitem');
+      await expect
+        .poll(() => commands.allTextContents())
+        .toEqual([expect.stringContaining('delete pod solo'), expect.stringContaining('run solo')]);
+      await commands.last().click();
+      await expect.poll(caption).toContain('4 of 4');
+      expect(await beats.locator('.titles code').textContent()).toContain('run solo');
+      await button('Every hop').click();
+      await player()
+        .getByRole('heading', { name: /run solo/ })
+        .waitFor();
+      await page.goBack();
+      await beats.waitFor();
       await page.evaluate((to) => lab.snapshots.restore(to), id);
       await beats.waitFor({ state: 'detached' });
       expect(await button(/^Replay kubectl/).count()).toBe(0);
