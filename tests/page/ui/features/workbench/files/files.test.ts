@@ -18,11 +18,11 @@ let it: LabPage;
 const button = (name: string): Locator => it.page.getByRole('button', { name, exact: true });
 const says = (text: string): Promise<void> => it.page.getByRole('status').filter({ hasText: text }).waitFor();
 
-/** Drops paths of the device on the middle of the page, as a file manager does. */
-async function drop(...files: string[]): Promise<void> {
+/** Drops a path of the device as a file manager does, by default on the middle of the page. */
+async function drop(path: string, { x, y } = { x: 700, y: 300 }): Promise<void> {
   const session = await it.context.newCDPSession(it.page);
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', { type, x: 700, y: 300, data: { items: [], files, dragOperationsMask: 1 } });
+    await session.send('Input.dispatchDragEvent', { type, x, y, data: { items: [], files: [path], dragOperationsMask: 1 } });
   await session.detach();
 }
 
@@ -64,6 +64,9 @@ async function uploadCourse(): Promise<void> {
 beforeAll(async () => {
   mkdirSync(join(device, 'course/empty'), { recursive: true });
   writeFileSync(join(device, 'course/notes.txt'), UTF16);
+  mkdirSync(join(device, 'week/day'), { recursive: true });
+  writeFileSync(join(device, 'week/plan.txt'), 'x'.repeat(1_536));
+  writeFileSync(join(device, 'week/day/task.txt'), 'task\n');
   it = await openLab();
   await it.ready();
 });
@@ -141,6 +144,28 @@ test('an upload to a folder can skip the files that exist', async () => {
   expect(await downloadBy(await actionOf('course/new.txt', 'Download'))).toEqual(['new.txt', Buffer.from('theirs\n')]);
 });
 
+test('an uploaded folder keeps its structure, and a drop goes into the folder of the row under it', async () => {
+  await uploadCourse();
+  const upload = await actionOf('course', 'Upload folder');
+  const [chooser] = await Promise.all([it.page.waitForEvent('filechooser'), upload.click()]);
+  await chooser.setFiles(join(device, 'week'));
+  await says('Uploaded 2 files to ~/course.');
+  await rowOf('course/week').waitFor();
+  expect(await it.sh('find course/week -type f | sort')).toBe('course/week/day/task.txt\ncourse/week/plan.txt\n');
+  await uploadCourse();
+  await rowOf('course/week').waitFor({ state: 'detached' });
+  for (const [row, uploaded] of [
+    ['course/empty', 'course/empty/plan.txt'],
+    ['course/notes.txt', 'course/plan.txt'],
+  ] as const) {
+    await rowOf(row).hover();
+    const { x, y, height } = (await rowOf(row).boundingBox())!;
+    await drop(join(device, 'week/plan.txt'), { x: x + 80, y: y + height / 2 });
+    await says(`Uploaded ~/${uploaded}.`);
+    await rowOf(uploaded).getByText('1.5 KiB').waitFor();
+  }
+});
+
 test('a row’s buttons create a folder and a file, move the file with its tab, and delete only when confirmed', async () => {
   await uploadCourse();
   await (await actionOf('course', 'New folder')).click();
@@ -178,6 +203,11 @@ test('the arrow keys walk through a tree that is longer than its pane', async ()
     await it.page.keyboard.press(key);
     expect(await it.page.locator(':focus').innerText(), key).toContain(focused);
   }
+  const names = it.page.locator('.file-name');
+  await it.page.keyboard.press('End');
+  await names.last().and(it.page.locator(':focus')).waitFor();
+  await it.page.keyboard.press('Home');
+  await names.first().and(it.page.locator(':focus')).waitFor();
   await button('course').press('ArrowLeft');
   await button('z40').waitFor({ state: 'detached' });
   await it.page.keyboard.press('ArrowRight');

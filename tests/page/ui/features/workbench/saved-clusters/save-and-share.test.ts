@@ -52,7 +52,10 @@ test('a cluster is shared by a link, saved to a file, loaded from it and deleted
       `echo 'hi!there' > note; cat > .bash_history`,
       'kubectl get nodes\nkubectl get pods -w\nkubectl create cm linked --from-file=note\n',
     );
+    await tab.sh('echo mine > private; seq 3000 > large');
     await press('Create link');
+    await tab.page.getByRole('checkbox', { name: '~/private' }).uncheck();
+    await tab.page.getByRole('checkbox', { name: '~/large (too large for a link)', checked: false, disabled: true }).waitFor();
     const link = await tab.page.getByRole('textbox', { name: 'Link' }).inputValue();
     expect(await seriousViolations(tab.page)).toEqual([]);
     await tab.page.getByRole('textbox', { name: 'Commands' }).fill('ls; '.repeat(2_000));
@@ -62,9 +65,13 @@ test('a cluster is shared by a link, saved to a file, loaded from it and deleted
     await second.getByText('Save and share').click();
     await second.evaluate(() => lab.ready);
     await until('the commands', () => second.evaluate(async () => (await lab.run('kubectl get cm linked')).exitCode === 0));
+    expect(await second.evaluate(async () => (await lab.run('ls note private large')).stdout)).toBe('note\n');
     expect(String(await download('Export YAML', second))).toContain('hi!there');
+    await sees('1 object saved as default.yaml.', second);
     saved = await download('Save cluster', second);
     await second.evaluate(() => lab.time.setRate(0));
+    await press('Create link', second);
+    await sees('Time is paused, so the cluster can’t respond.', second);
   });
 
   await step('a file that is cut short or finds no room leaves the cluster as it is', async () => {
@@ -94,10 +101,20 @@ test('a cluster is shared by a link, saved to a file, loaded from it and deleted
   await step('a stored cluster can be deleted only when no tab has it, and a new one is opened by its name', async () => {
     await sees('in another tab', second);
     await sees(/uses about \d+ MiB/, second);
+    for (const [name, refusal] of [
+      ['Week 2', 'Use 1 to 63 lowercase letters'],
+      [' default ', 'A cluster named “default” already exists.'],
+    ] as const) {
+      await second.getByRole('textbox', { name: 'Name', exact: true }).fill(name);
+      await press('Create and open', second);
+      await sees(refusal, second);
+    }
     const remove = second.getByRole('button', { name: 'Delete default' });
     expect(await remove.count()).toBe(0);
     await tab.page.close();
     await until('the other tab lets go', () => second.evaluate(() => dispatchEvent(new Event('focus'))).then(() => remove.count()));
+    await remove.click();
+    await press('Cancel', second);
     await remove.click();
     await press('Delete permanently', second);
     await sees('Deleted “default”', second);

@@ -65,6 +65,7 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     await shows('1 error, line 5');
     await button('Apply…').click();
     await workspace().getByRole('alert').filter({ hasText: 'unknown field "datas"' }).waitFor();
+    expect(await button('Apply anyway').count()).toBe(0);
     expect(await seriousViolations(page)).toEqual([]);
 
     await editor().press('ControlOrMeta+End');
@@ -99,6 +100,8 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     expect(await seriousViolations(it.page)).toEqual([]);
     await button('Don’t save').click();
     await button('New file').click();
+    await button('Create').click();
+    await shows('Enter a file name first.');
     await workspace().getByLabel('File name').fill('new.txt');
     await button('Create').click();
     await button('Close new.txt').click();
@@ -113,6 +116,7 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     await type('echo theirs > notes.txt');
     await button('Compare').click();
     await expect.poll(() => workspace().locator('del, ins').allTextContents()).toEqual(['− theirs', '+ one', '+ mine']);
+    await shows('2 lines added, 1 removed');
     await button('Discard my changes').click();
     await shows('~/notes.txt · saved');
     await append('1');
@@ -157,6 +161,35 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     await workspace().getByRole('tab', { name: 'two.yaml' }).click();
     await shows('~/two.yaml · saved');
     for (const name of ['two.yaml', 'notes.txt']) await button(`Close ${name}`).click();
+    await workspace().waitFor({ state: 'detached' });
+  });
+
+  await step('a file that creates its own namespace fails the dry run, and can be applied anyway', async () => {
+    const yaml = '--dry-run=client -o yaml';
+    await it.sh(`(kubectl create namespace shop ${yaml}; echo ---; kubectl create configmap prices -n shop ${yaml}) > shop.yaml`);
+    await edit('edit shop.yaml');
+    await button('Apply…').click();
+    await shows('The dry run failed. Nothing was applied.');
+    await button('Apply anyway').click();
+    await shows('configmap/prices created');
+    expect(await it.read('/api/v1/namespaces/shop/configmaps/prices')).toBeDefined();
+    await button('Close').click();
+  });
+
+  await step('tabs with the same name show their paths, and a deleted file can be saved again', async () => {
+    await it.sh('echo "a: 1" > course/shop.yaml');
+    await type('edit course/shop.yaml');
+    await expect
+      .poll(() => workspace().getByRole('tab').locator('span[title]').allTextContents())
+      .toEqual(['~/shop.yaml', '~/course/shop.yaml']);
+    expect(await button('Apply…').count()).toBe(0);
+    await it.sh('rm course/shop.yaml');
+    await shows('shop.yaml has been deleted or moved.');
+    await button('Hide editor').press('ControlOrMeta+s');
+    await shows('~/course/shop.yaml · saved');
+    expect(await it.sh('cat course/shop.yaml')).toBe('a: 1\n');
+    await button('Close shop.yaml').last().click();
+    await button('Close shop.yaml').click();
     await workspace().waitFor({ state: 'detached' });
   });
 
