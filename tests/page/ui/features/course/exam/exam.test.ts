@@ -1,7 +1,7 @@
 /** The mock exams as a learner takes them, with real clicks, keys and reloads. */
 // @covers src/ui/app/shell/exam-bar.svelte
 // @covers src/ui/i18n/en/exam.ts
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { taskHeads } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';
@@ -232,6 +232,53 @@ describe('mock exams', () => {
     await button('Discard exam…').click();
     await button('Discard').click();
     await part('[data-exam=architecture]').waitFor();
+    expect(open.errors).toEqual([]);
+  });
+
+  test('the clock counts down from two hours and warns near the end, and a task that can’t be graded is skipped', async () => {
+    const items = [
+      { id: 'grow-and-protect-a-volume', group: 'storage', weight: 70, points: 4, of: 4, seed: 0, isBegun: true },
+      // No cluster is stored for this one.
+      { id: 'crash-loop', group: 'troubleshooting', weight: 20, of: 2, seed: 0, isBegun: true },
+      { id: 'route-by-path', group: 'networking', weight: 10, of: 5, seed: 0 },
+    ];
+    const nowMs = Date.now();
+    const realNow = await open.page.evaluateHandle(() => Date.now);
+    const stopClockAt = (atMs: number) => open.page.evaluate((ms) => void (Date.now = () => ms), atMs);
+    const startOf = (seconds: number): number => nowMs - (7_200 - seconds) * 1_000;
+    const leave = (seconds: number) => store('exam', { kind: 'full', startedMs: startOf(seconds), at: 0, items });
+    const clock = () => expect.poll(() => open.page.locator('[role=timer], [role=timer] ~ [role=status]').allTextContents());
+    onTestFinished(() => realNow.evaluate((now) => void (Date.now = now)));
+    await part('[data-exam=full]').waitFor();
+    await stopClockAt(nowMs);
+    for (const [seconds, time, warning] of [
+      [7_200, '2:00:00', ''],
+      [7_190, '1:59:50', ''],
+      [3_600, '1:00:00', ''],
+      [3_599, '59:59', ''],
+      [300, '05:00', ''],
+      [299, '04:59', 'Less than 5 minutes left.'],
+      [60, '01:00', 'Less than 5 minutes left.'],
+    ] as const) {
+      await leave(seconds);
+      await clock().toEqual([time, warning]);
+    }
+    await stopClockAt(nowMs + 1_500);
+    await clock().toEqual(['00:59', 'Less than 1 minute left.']);
+    await realNow.evaluate((now) => void (Date.now = now));
+
+    await leave(-60);
+    await lines('[data-exam=running]').toEqual(['Mock exam The exam has ended and is waiting to be graded. Grade exam Discard exam…']);
+    await button('Grade exam').click();
+    await says('[data-grading]').toMatch(/^Time is up\s+Couldn’t grade task 2: its cluster is no longer/);
+    await button('Continue without its points').click();
+    await part('[data-score]').waitFor();
+    // The view shows the exam that began last, which may be that of another test.
+    await open.page.evaluate((start) => void (location.hash = `practice/exam/${start}`), startOf(-60));
+    await says('.score').toMatch(/Mock exam · 120 min\s+70%\s+Passed/);
+    await expect
+      .poll(() => open.page.locator('[data-item] .body > .notice').allTextContents())
+      .toEqual([expect.stringContaining('This task couldn’t be graded.'), expect.stringContaining('You didn’t visit this task.')]);
     expect(open.errors).toEqual([]);
   });
 });

@@ -2,10 +2,12 @@
 // @covers src/ui/features/course/lesson/next-lesson.svelte
 // @covers src/ui/features/course/practice
 // @covers src/ui/features/course/review
+// @covers src/ui/features/course/steps/step-result.svelte
 // @covers src/ui/features/course/teach
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { FAULT_COUNT, lessonHeads, lessonOf, taskHeads, trackOf } from '#lessons';
+import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
 import { openTab } from '../../../../dock.ts';
 import { openRecordedPage, type RecordedPage } from '../../../../recorded-page.ts';
 
@@ -68,12 +70,12 @@ async function openLearn(): Promise<void> {
   await part('[data-track=basics]').waitFor();
 }
 
-async function openWithProgress(query = ''): Promise<void> {
+async function openWithProgress(query = '', changes: object = {}): Promise<void> {
   await tab.load(query);
   await tab.showCluster('empty');
   await go('learn');
   await tab.page.getByText('Export or import progress').click();
-  await choose('Import progress…', [PROGRESS]);
+  await choose('Import progress…', [{ ...PROGRESS, ...changes }]);
   await tab.page.getByText('Your progress now includes everything in the file.').waitFor();
 }
 
@@ -219,5 +221,51 @@ describe('on another visit', () => {
     expect(await part('[data-does=next-lesson]').getAttribute('title')).toBe('Services');
     await button('Take the quiz').click();
     await hash().toBe('#learn/quiz/control-plane');
+  });
+
+  test('a review has at most 20 questions, offers the rest afterward, and has five when none is due', async () => {
+    async function answerAll(count: number): Promise<void> {
+      for (let place = 1; place <= count; place++) {
+        await part('.quiz').getByText(`Question ${place} of ${count}`, { exact: true }).waitFor();
+        await part('[data-choice=right]').press('Space');
+        await tab.page.keyboard.press('Enter');
+        await part('.quiz').getByText('This question comes back').waitFor();
+        await tab.page.keyboard.press('Enter');
+      }
+      await says('.quiz h3').toBe(`You got ${count} of ${count} right`);
+    }
+    const questions = Object.values(QUESTIONS).flat().slice(0, 22);
+    await openWithProgress('', { review: Object.fromEntries(questions.map(({ id }) => [`quiz/${id}`, card(1)])) });
+    await go('learn/review');
+    await answerAll(20);
+    await button('Review more').click();
+    await answerAll(2);
+    await button('Back to Learn').click();
+    await button('Review now anyway').click();
+    await says('.quiz').toContain('Question 1 of 5');
+  });
+
+  test('a passed step shows its own key in etcd, and the stepper and Back lead to earlier steps', async () => {
+    await tab.load();
+    await tab.openLesson('what-is-in-the-store');
+    await tab.page.evaluate(() => recordings.walkLesson(false));
+    await button('Step 2 of 4: Store a ConfigMap (done)').click();
+    await says('.lesson-title').toBe('Store a ConfigMap');
+    await button('Show the key in etcd').click();
+    await hash().toBe('#etcd/key//registry/configmaps/default/look');
+    await says('[data-does=show-key]').toBe('');
+    await button('Back').click();
+    await says('.lesson-title').toBe('List the keys');
+    await button('Show the key in etcd').click();
+    await hash().toBe('#etcd/key//registry/pods/default/shop');
+    expect(await button('Back').isDisabled()).toBe(true);
+  });
+
+  test('Find the fault ends with its verdict, and offers another fault', async () => {
+    await openWithProgress();
+    await tab.openLesson('find-the-fault');
+    await tab.page.evaluate(() => recordings.walkLesson(false));
+    await says('.lesson-summary .card').toBe(`Your first answers were right 1 of ${FAULT_COUNT} solved Next lesson`);
+    await says('.lesson-foot [data-does=another]').toBe('Another fault');
   });
 });

@@ -21,6 +21,20 @@ import { step, STORY } from '../../../../story.ts';
 const OWN_TASK = readFileSync('tests/page/broken-web.task.md', 'utf8');
 const BUILT_IN = 'deployment-with-probe';
 
+/** The progress of a learner who is at step 2 of "Find the fault". */
+const FAULT_UNDER_WAY = {
+  kind: 'tabernetes-progress',
+  format: 1,
+  lessons: {
+    'find-the-fault': { seed: 0, passed: [{ outcomes: [], checks: [], seconds: 1, shown: {} }], isDone: false, spentMs: 1, atMs: 1 },
+  },
+  quizzes: {},
+  tasks: {},
+  faults: {},
+  review: {},
+  exams: [],
+};
+
 const textIn = (where: Page | FrameLocator, selector: string) =>
   expect.poll(async () => (await where.locator(`${selector}:visible`).allInnerTexts()).join(' ').replace(/\s+/g, ' '), {
     timeout: PATIENCE_MS,
@@ -47,6 +61,10 @@ describe('Practice', () => {
   test('a learner solves a built-in task, and then a task from a file', STORY, async () => {
     await step('the Learn home leads to every task, by domain', async () => {
       const heads = await taskHeads();
+      await open.page.getByText('Export or import progress').click();
+      const [chooser] = await Promise.all([open.page.waitForEvent('filechooser'), button('Import progress…').click()]);
+      await chooser.setFiles({ name: 'progress.json', mimeType: '', buffer: Buffer.from(JSON.stringify(FAULT_UNDER_WAY)) });
+      await open.page.getByText('Your progress now includes everything in the file.').waitFor();
       await button(`Tasks 0 of ${heads.length} solved`).click();
       await part('[data-domain]').first().waitFor();
       for (const domain of [...DOMAINS, 'incidents'])
@@ -145,7 +163,8 @@ describe('Practice', () => {
       await open.page.keyboard.press('Enter');
       await part('[data-does=restart]:focus').waitFor();
       await column.button('all').click();
-      await part('[data-card=fault] button').last().click();
+      await says('[data-card=fault] button').toBe('Continue troubleshooting Another fault');
+      await button('Another fault').click();
       await column.atStep(1);
       await open.page.goBack();
       await open.page.goBack();

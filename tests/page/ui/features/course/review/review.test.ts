@@ -39,6 +39,7 @@ test('Review asks what was missed, explains it and schedules it', async () => {
   await page.keyboard.press('Enter');
   await shows('.quiz h3').toBe('You got 1 of 1 right');
 
+  expect(await page.getByRole('button', { name: 'Review more' }).count()).toBe(0);
   await click('Back to Learn');
   await shows('[data-review]').toContain('Nothing is due');
   await click('Review now anyway');
