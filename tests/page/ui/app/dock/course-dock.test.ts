@@ -163,4 +163,30 @@ test('a course page runs its blocks in one shell, through logins, editors, a new
     expect(await waiting).toEqual(OK);
     expect(site.errors).toEqual([]);
   });
+
+  await step('undoes and redoes a command from its menu', async () => {
+    expect(await run('echo changed > ~/day/own')).toEqual(OK);
+    for (const [item, note, text] of [
+      ['Undo', 'Undone: echo changed', 'one\ntwo\n'],
+      ['Redo', 'Redone: echo changed', 'changed\n'],
+    ] as const) {
+      await click('More options');
+      await click(item, 'menuitem');
+      await shows(note);
+      await expect.poll(() => read('day/own')).toBe(text);
+      await frame().locator('.dock-status', { hasText: 'Healthy' }).waitFor();
+    }
+  });
+
+  await step('names each fault of kubectl, and repairs all of them with one click', async () => {
+    const status = () => expect.poll(() => frame().locator('.dock-status').innerText());
+    await run('rm ~/.kube/config');
+    await status().toMatch(/^kubectl has no usable kubeconfig\s+Repair$/);
+    await run('sudo rm $(which kubectl)');
+    await status().toMatch(/^kubectl can’t run\s+Repair$/);
+    await click('Repair');
+    await status().not.toContain('kubectl');
+    expect(await run('kubectl get deploy db')).toEqual(OK);
+    expect(site.errors).toEqual([]);
+  });
 });

@@ -343,4 +343,21 @@ describe('the lesson view', () => {
       expect(open.errors).toEqual([]);
     });
   });
+
+  test('a lesson with variants says which case was solved, and offers the next one', async () => {
+    await openLesson('tests/page/ui/features/course/steps', 'cases-lesson.md');
+    async function solve(): Promise<{ text: string; place: number }> {
+      const text = await lesson.part('[data-step="1"][data-open=true]').innerText();
+      await lesson.button('continue').click();
+      const card = lesson.part('.lesson-summary .card');
+      await textOf(card).toMatch(/^You solved case [123] of 3\. Three cases Next lesson$/);
+      return { text, place: Number(/\d/.exec(await card.innerText())![0]) };
+    }
+    const first = await solve();
+    await open.page.getByRole('button', { name: 'Try another case' }).click();
+    const second = await solve();
+    expect(second.text).not.toBe(first.text);
+    expect(second.place).toBe((first.place % 3) + 1);
+    expect(open.errors).toEqual([]);
+  });
 });
