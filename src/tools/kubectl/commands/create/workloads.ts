@@ -30,11 +30,11 @@ function buildDeployment(invocation: Invocation): KubeObject {
   const command = commandArgument(invocation);
   if (images.length > 1 && command.length) throw new CommandError('cannot specify multiple --image options and command');
   const port = flags.number('port');
-  const containers = images.map((image) => ({
+  const containers = images.map((image, at) => ({
     image,
     name: containerName(image),
     ...(command.length && { command }),
-    ...(port > 0 && { ports: [{ containerPort: port }] }),
+    ...(port > 0 && at === 0 && { ports: [{ containerPort: port }] }),
     resources: {},
   }));
   const labels = { app: name };

@@ -88,6 +88,7 @@ it.each([
     '{..containers[*].name} {..containers[*].image}',
     'shop redis ghcr.io/ada/shop:1 redis:7',
   ],
+  ['deployment a --image=nginx --image=redis --port=80', '{..containers[0].ports}|{..containers[1].ports}', '[{"containerPort":80}]|'],
   ['deployment a --image=nginx --replicas=0', '{.metadata.namespace} {.spec.replicas}', 'shop 0'],
   ['cronjob a --image=busybox --schedule=@daily --restart=Never', '{..restartPolicy}', 'Never'],
 ])('create %s fills %s with %s', async (args, template, output) => {
