@@ -38,6 +38,9 @@ async function testTask(id: string): Promise<void> {
     if (isInSample(`${id} ${title}`, 12)) it(title, () => withAttempt(task, (attempt) => run(attempt, failOnFinding)));
   };
   it(`gives ${model.name}`, () => playTyped(first, model));
+  for (const task of variants.slice(1))
+    it(`gives all points for the model solution (${task.variant?.id})`, () =>
+      withAttempt(task, (attempt) => gradeSolution(attempt, 0, failOnFinding)));
   for (const seed of variants.keys()) {
     if (seed > 0) sample(model, seed);
     // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.

@@ -178,9 +178,13 @@ describe('helm', () => {
   });
 
   it('applies later values files over earlier ones, and --set over both', async () => {
-    await student.sh("echo '{color: red, size: 2, probe: 1}' > base.yaml && echo '{size: 3, probe: 2}' > prod.yaml");
+    await student.sh(
+      "echo '{color: red, size: 2, probe: 1, labels: {a: old, b: old}}' > base.yaml && echo '{size: 3, probe: 2, labels: {b: new}}' > prod.yaml",
+    );
     await student.sh('helm install files ./app -n files --create-namespace --set probe=3 -f base.yaml -f prod.yaml --description Mine');
-    expect(await student.sh('helm get values files -n files -o json')).toBe('{"color":"red","probe":3,"size":3}\n');
+    expect(await student.sh('helm get values files -n files -o json')).toBe(
+      '{"color":"red","labels":{"a":"old","b":"new"},"probe":3,"size":3}\n',
+    );
     expect(await student.sh('helm history files -n files')).toMatch(/\sMine\s*$/);
   });
 

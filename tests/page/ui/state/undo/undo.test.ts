@@ -13,6 +13,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CURRENT } from '#releases';
 import { seriousViolations } from '../../../axe.ts';
+import { cutOffIn } from '../../../in-sight.ts';
 import { openLab, type LabPage } from '../../../lab-page.ts';
 import { openTab } from '../../../dock.ts';
 import { step, STORY } from '../../../story.ts';
@@ -116,8 +117,17 @@ describe('undo', () => {
       expect(await tab.sh('kubectl -n shop get cm stock --show-labels')).toContain('quorum=back');
     });
 
-    await step('keeps a named snapshot across a reload, and can undo its restore', async () => {
+    await step('lists the steps newest first, and scrolls if there are many', async () => {
+      await openTab(tab.page, 'Terminal');
+      for (const name of 'abcde') await type(`touch ${name}; echo made-${name}`, new RegExp(`made-${name} made-${name} \\S+\\$$`));
       await button('History').click();
+      const steps = history().locator('ol');
+      await textOf(steps).toMatch(/touch e.*touch d.*touch a/);
+      expect(await steps.evaluate((list) => list.scrollHeight > list.clientHeight)).toBe(true);
+      expect(await cutOffIn(history())).toEqual([]);
+    });
+
+    await step('keeps a named snapshot across a reload, and can undo its restore', async () => {
       await history().getByRole('textbox').fill('with shop');
       await tab.page.keyboard.press('Enter');
       await history().getByText('Saved the snapshot “with shop”.').waitFor();

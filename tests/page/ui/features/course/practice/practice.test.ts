@@ -13,7 +13,7 @@ import { DOMAINS, solutionText, taskHeads, taskOf } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openCourseSite, type CourseSite } from '../../../../course-site.ts';
 import { pickFile } from '../../../../file-picker.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
+import { openLab, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { openTab, showTab } from '../../../../dock.ts';
 import { step, STORY } from '../../../../story.ts';
@@ -36,9 +36,7 @@ const FAULT_UNDER_WAY = {
 };
 
 const textIn = (where: Page | FrameLocator, selector: string) =>
-  expect.poll(async () => (await where.locator(`${selector}:visible`).allInnerTexts()).join(' ').replace(/\s+/g, ' '), {
-    timeout: PATIENCE_MS,
-  });
+  expect.poll(async () => (await where.locator(`${selector}:visible`).allInnerTexts()).join(' ').replace(/\s+/g, ' '));
 
 describe('Practice', () => {
   let open: LabPage;
@@ -154,6 +152,7 @@ describe('Practice', () => {
       await says('[data-hint]:focus').toBe('Where do I start? Look at the Deployment.');
       await button('Show hint 2 of 2').click();
       await says('[data-hint]:focus').toContain('no replicas');
+      await says('[data-hint]').toMatch(/^Where do I start\?.*no replicas/);
       expect(await part('[data-does=hint]').count()).toBe(0);
       await column.type('kubectl delete configmap precious; kubectl scale deployment --all --replicas=1');
       await part('.time').getByRole('button', { name: /Undo/, disabled: false }).waitFor();
