@@ -51,6 +51,14 @@ test('figures share one cluster, also after the frame that runs it is removed', 
 
   await step("their theme is the site's, not the system's", async () => {
     await inside('one').locator('html[data-theme=light]').waitFor();
+    await site.page.addStyleTag({ content: '[data-theme=night] body { background: black }' });
+    for (const [siteTheme, theme] of [
+      ['night', 'dark'],
+      ['day', 'light'],
+    ]) {
+      await site.page.evaluate(`document.documentElement.dataset.theme = '${siteTheme}'`);
+      await inside('one').locator(`html[data-theme=${theme}]`).waitFor();
+    }
     await site.page.evaluate(`document.body.style.background = 'oklch(0.2 0.02 260)'`);
     await inside('one').locator('html[data-theme=dark]').waitFor();
   });

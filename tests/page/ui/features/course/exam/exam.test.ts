@@ -155,7 +155,9 @@ describe('mock exams', () => {
     await button('Previous').click();
     await says('.exam .home-card b').toMatch(/^Question 1 of/);
     expect([await part('.exam [data-choice]').first().isChecked(), await button('Previous').isDisabled()]).toEqual([true, true]);
-    await button('Question 22 of 22').click();
+    await button('Question 21 of 22').click();
+    await says('.exam .home-card b').toMatch(/^Question 21 of/);
+    await button('Next question').click();
     await says('.exam .home-card b').toMatch(/^Question 22 of/);
     expect(await button('Next question').count()).toBe(0);
     await button('Flag for later').click();
