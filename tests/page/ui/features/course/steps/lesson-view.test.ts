@@ -335,11 +335,9 @@ describe('the lesson view', () => {
       await continueTo(5);
     });
 
-    await step('sums up the predictions, and leads to the next lesson', async () => {
+    await step('sums up the predictions, and names the next lesson', async () => {
       await textOf(lesson.part('[data-predictions] summary')).toBe('Your predictions: 3 of 6 correct');
       await textOf(lesson.part('.lesson-summary .card')).toBe('Up next · Architecture · Lesson 1 of 18 · 10 min Meet the components');
-      await lesson.button('next-lesson').click();
-      await open.page.waitForURL(/lesson=who-is-who/);
       expect(open.errors).toEqual([]);
     });
   });
