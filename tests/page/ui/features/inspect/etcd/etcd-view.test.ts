@@ -96,7 +96,8 @@ describe('the view of etcd', () => {
       await click('Refresh');
       await says('Stored keys').toContain('Compaction has removed the older revisions.');
       await click('List the leases');
-      await says('Terminal').toMatch(/found \d+ leases/);
+      // The number of leases varies, so the heading may have scrolled away.
+      await says('Terminal').toMatch(/ [0-9a-f]{16} student@/);
       await click('Defragment');
       await says('Terminal').toContain('Finished defragmenting');
       await terminalMenu(open.page, 'Hide');
