@@ -11,6 +11,12 @@ import { createInterner, ImageBuilder } from './image-builder.ts';
 import { SNAPSHOT_BYTES_MAX, SNAPSHOT_LIMITS } from './snapshot-store.ts';
 
 type ClusterFields = Omit<ClusterSnapshot, 'machines'>;
+type StaysHeldIf = (held: management.HeldMachine[]) => boolean;
+
+interface Taken {
+  readonly snapshot: ClusterSnapshot;
+  readonly staysHeld: boolean;
+}
 
 /** Takes the snapshots of one lab. Callers must not take two at once. */
 export class Capture {
@@ -78,11 +84,22 @@ export class Capture {
     return machine.management !== undefined || (machine.power === 'off' && this.#baselineOf(machine).image !== undefined);
   }
 
-  async #take(staysHeldIf: (held: management.HeldMachine[]) => boolean): Promise<{ snapshot: ClusterSnapshot; staysHeld: boolean }> {
-    this.parts.storagePause.throwIfPaused();
+  /** Takes the snapshot, and starts over if a machine is switched on or off meanwhile. */
+  async #take(staysHeldIf: StaysHeldIf): Promise<Taken> {
+    const { storagePause, state } = this.parts;
+    storagePause.throwIfPaused();
     await this.#prepare();
+    const before = this.#machines.map((machine) => ({ machine, running: machine.management }));
+    const taken = await this.#takePrepared(staysHeldIf).catch((error: unknown) => {
+      const hasPowerChanged = before.some(({ machine, running }) => machine.management !== running);
+      if (state.isClosed || !hasPowerChanged) throw error;
+    });
+    return taken ?? this.#take(staysHeldIf);
+  }
+
+  /** Returns undefined if a machine was switched on or off since `#prepare`. */
+  async #takePrepared(staysHeldIf: StaysHeldIf): Promise<Taken | undefined> {
     const taken = await this.parts.time.hold(async () => {
-      // Start over if a machine was switched on or off since `#prepare`.
       if (!this.#machines.every((machine) => this.#isPrepared(machine))) return undefined;
       const fields = this.#clusterFields();
       const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#baselineOf(machine) }));
@@ -105,7 +122,7 @@ export class Capture {
         if (!staysHeld) void Promise.allSettled(running.map((each) => each.running.release()));
       }
     });
-    if (!taken) return this.#take(staysHeldIf);
+    if (!taken) return undefined;
     const { fields, all, incarnations, staysHeld } = taken;
     const intern = createInterner();
     const images = all.map(async ({ machine: { planned }, running, image, builder = new ImageBuilder() }, at) => {

@@ -149,20 +149,20 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       const remote = pooled.remote as unknown as Comlink.Remote<WorkerMachine<Boot>>;
       const telemetry = new MessageChannel();
       const calls = createOpenCalls();
+      const isOn = (): boolean => running.get(name) === machine;
+      const throwIfOff = (): void => {
+        if (!isOn()) throw new Error(machine.endReason ?? `${name} was switched off`);
+      };
       const machine: Running<Boot, Management> = {
         boot,
         pooled,
         telemetry: telemetry.port1,
         remote,
-        management: withCallbacks<Management>(remote, calls),
+        management: withCallbacks<Management>(remote, calls, throwIfOff),
         calls,
         links: new Set(),
       };
       running.set(name, machine);
-      const isOn = (): boolean => running.get(name) === machine;
-      const throwIfOff = (): void => {
-        if (!isOn()) throw new Error(machine.endReason ?? `${name} was switched off`);
-      };
       void clock.expect(name);
       if (!(await pooled.isUsable) && isOn()) return dataCentre.powerOn(requested);
       const time = new MessageChannel();

@@ -41,13 +41,19 @@ export function createOpenCalls(): OpenCalls {
   };
 }
 
-/** Wraps a Comlink remote to track its calls and pass callback arguments as proxies. The worker releases those when it's done. */
-export function withCallbacks<Management extends object>(remote: object, calls: OpenCalls): Management {
+/**
+ * Wraps a machine's Comlink remote to track its calls and pass callback arguments as proxies. The worker releases those when it's done.
+ * Once the machine is off, calls reject without being sent, because its worker is gone or runs another machine.
+ */
+export function withCallbacks<Management extends object>(remote: object, calls: OpenCalls, throwIfOff: () => void): Management {
   const methods = remote as Record<string, (...args: unknown[]) => Promise<unknown>>;
   const proxied = (argument: unknown): unknown => (typeof argument === 'function' ? Comlink.proxy(argument as () => void) : argument);
+  const call = async (name: string, args: unknown[]): Promise<unknown> => {
+    throwIfOff();
+    return calls.track(methods[name]!(...args.map(proxied)));
+  };
   return new Proxy({} as Management, {
     // Hide `then`, or `await` would treat the proxy as a promise.
-    get: (_, name) =>
-      typeof name === 'symbol' || name === 'then' ? undefined : (...args: unknown[]) => calls.track(methods[name]!(...args.map(proxied))),
+    get: (_, name) => (typeof name === 'symbol' || name === 'then' ? undefined : (...args: unknown[]) => call(name, args)),
   });
 }

@@ -1,4 +1,5 @@
 /** The open lesson, with a lesson that uses every part of the view. */
+// @covers src/lab/snapshots/capture.ts
 // @covers src/ui/app/shell/pane-keys.ts
 // @covers src/ui/components/facts.svelte
 // @covers src/ui/features/course/lesson
@@ -326,8 +327,22 @@ describe('the lesson view', () => {
       await textOf(lesson.part('[data-checks]')).toMatch(/^To do: Create the last ConfigMap/);
     });
 
+    await step('finishes a snapshot during which a machine loses its power', async () => {
+      await open.page.evaluate(async () => {
+        const post = Worker.prototype.postMessage;
+        // Cut the power after the machines have noted their state, and before the lab collects it.
+        Worker.prototype.postMessage = function (this: Worker, ...args: Parameters<typeof post>) {
+          post.apply(this, args);
+          if (args[0]?.path?.[0] !== 'release') return;
+          Worker.prototype.postMessage = post;
+          void lab.machines.powerOff('worker-1');
+        } as typeof post;
+        await lab.snapshots.take();
+      });
+      expect((await open.machine('worker-1')).power).toBe('off');
+    });
+
     await step('lets the coach power on a machine that the step needs', async () => {
-      await open.page.evaluate(() => lab.machines.powerOff('worker-1'));
       await button('Power on worker-1').click();
       await expect.poll(async () => (await open.machine('worker-1')).power).toBe('on');
       await open.sh('kubectl create configmap last');
@@ -335,9 +350,11 @@ describe('the lesson view', () => {
       await continueTo(5);
     });
 
-    await step('sums up the predictions, and names the next lesson', async () => {
+    await step('sums up the predictions, and leads to the next lesson', async () => {
       await textOf(lesson.part('[data-predictions] summary')).toBe('Your predictions: 3 of 6 correct');
       await textOf(lesson.part('.lesson-summary .card')).toBe('Up next · Architecture · Lesson 1 of 18 · 10 min Meet the components');
+      await lesson.button('next-lesson').click();
+      await open.page.waitForURL(/lesson=who-is-who/);
       expect(open.errors).toEqual([]);
     });
   });
