@@ -1,11 +1,10 @@
 /** Runs an authorized request within its deadline, charges its work to the machine, and logs it if it was slow. */
-import { timeout } from '#apimachinery';
 import { LazyBody, type HttpAnswer } from '#host';
 import { errorMessage } from '#stdlib';
 import type { Core, Exchange } from './core.ts';
 import { RequestWork } from './costs/request-work.ts';
 import { dispatch } from './dispatch.ts';
-import { isLongRunning, isReadOnly, REQUEST_TIMED_OUT, withTimeout } from './limits.ts';
+import { isLongRunning, isReadOnly, LIMITED_WRITES, requestTimedOut, withTimeout, WRITE_TIMEOUT_MS, writeTimedOut } from './limits.ts';
 import { requestTimeoutMs } from './request-timeout.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
@@ -26,7 +25,7 @@ const SLOW_MS = 500;
 async function dispatchAndPay(core: Core, exchange: Exchange, work: RequestWork): Promise<HttpAnswer> {
   const before = work.pay();
   if (before) await before;
-  if (work.aborted) throw timeout(REQUEST_TIMED_OUT);
+  if (work.aborted) throw requestTimedOut();
   try {
     const answer = await dispatch(core, exchange);
     const { body } = answer;
@@ -58,7 +57,15 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   const graceMs = info.query.has('timeout') ? CLIENT_TIMEOUT_GRACE_MS : 0;
   const leftMs = Math.max(0, requestTimeoutMs(core.config, info) - Math.max(0, wallMs - receivedMs));
   const own: Core = { ...core, work, store: core.store.forRequest(work, trace), trace };
-  const answer = withTimeout(clock, leftMs + graceMs, dispatchAndPay(own, exchange, work), abort);
+  const endsAsWrite =
+    leftMs > WRITE_TIMEOUT_MS && LIMITED_WRITES.includes(info.verb) && core.served.at(info.group, info.version, info.resource) !== undefined;
+  const onTimeout = (): Error => {
+    abort();
+    if (!endsAsWrite) return requestTimedOut();
+    core.failures.writeTimedOut();
+    return writeTimedOut();
+  };
+  const answer = withTimeout(clock, endsAsWrite ? WRITE_TIMEOUT_MS : leftMs + graceMs, dispatchAndPay(own, exchange, work), onTimeout);
   if (!steps) return answer;
   return answer.finally(() => {
     const endMs = clock.monotonicMs();

@@ -49,6 +49,11 @@ export class FailureLog {
     this.write('error', `"Post-timeout activity" logger="UnhandledError" ${request} result=null`, 'timeout.go:140');
   }
 
+  writeTimedOut(): void {
+    const outcome = 'time-elapsed: 0s, panicked: false, err: context deadline exceeded, panic-reason: <nil>';
+    this.#unhandled(`FinishRequest: post-timeout activity - ${outcome}`, 'finisher.go:175');
+  }
+
   #unhandled(message: string, source: string): void {
     this.write('error', `"Unhandled Error" err=${JSON.stringify(message)} logger="UnhandledError"`, source);
   }

@@ -1,5 +1,5 @@
 /** Limits a request's time and the size of its body. */
-import { formatJson, requestEntityTooLarge, timeout } from '#apimachinery';
+import { formatJson, requestEntityTooLarge, StatusError, timeout } from '#apimachinery';
 import { header, type Clock, type IncomingRequest } from '#host';
 import { isProtobuf, loadProtobuf } from './media-types.ts';
 import type { RequestInfo } from './request-info.ts';
@@ -7,7 +7,18 @@ import type { ApiServerOptions } from './core.ts';
 
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
-export const REQUEST_TIMED_OUT = 'request did not complete within the allotted timeout';
+/** The longest that the handler of a write waits, whatever the request's timeout. */
+export const WRITE_TIMEOUT_MS = 34_000;
+
+const REQUEST_TIMED_OUT = 'request did not complete within the allotted timeout';
+
+export const requestTimedOut = (): StatusError => timeout(REQUEST_TIMED_OUT);
+export const isRequestTimedOut = (error: unknown): error is StatusError =>
+  error instanceof StatusError && error.message === `Timeout: ${REQUEST_TIMED_OUT}`;
+export const writeTimedOut = (): StatusError => timeout('request did not complete within requested timeout - context deadline exceeded');
+
+/** The verbs that `WRITE_TIMEOUT_MS` applies to. Deleting a collection may take longer. */
+export const LIMITED_WRITES: readonly string[] = ['create', 'update', 'patch', 'delete'];
 
 const longRunningSubresources = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);
 
@@ -49,13 +60,10 @@ export async function readLimitedBody(request: IncomingRequest, { load, config }
   }
 }
 
-/** Rejects with 504 when `work` takes longer than the request timeout; `onTimeout` is called first. */
-export function withTimeout<T>(clock: Clock, ms: number, work: Promise<T>, onTimeout?: () => void): Promise<T> {
+/** Rejects with the result of `onTimeout` if `work` takes longer than `ms`. */
+export function withTimeout<T>(clock: Clock, ms: number, work: Promise<T>, onTimeout: () => Error = requestTimedOut): Promise<T> {
   return new Promise((resolve, reject) => {
-    const stop = clock.after(ms, () => {
-      onTimeout?.();
-      reject(timeout(REQUEST_TIMED_OUT));
-    });
+    const stop = clock.after(ms, () => reject(onTimeout()));
     work.then(
       (value) => {
         stop();

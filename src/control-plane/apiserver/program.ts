@@ -1,6 +1,7 @@
 /** Starts and stops kube-apiserver: it reads its flags, connects to etcd, and serves HTTPS until it gets SIGTERM. */
 import { withRelativePaths } from '#client';
 import { createEtcdClient } from '#etcd/client';
+import { isEtcdError } from '#etcd/errors';
 import {
   exposeProcessMetrics,
   createHttpClient,
@@ -25,12 +26,14 @@ import { reportLoad } from './load-report.ts';
 import { createApiServer, type ApiServer } from './server.ts';
 import { followServingCertificate } from './serving-certificate.ts';
 import { etcdConnection } from './store/etcd-connection.ts';
-import { endpointUrls, loggingFailedDials, reachEtcd } from './store/etcd-dial.ts';
+import { endpointUrls, reachEtcd, withDialBackOff } from './store/etcd-dial.ts';
 import { withRestoreDetection } from './store/restore-detection.ts';
 
 /** How long the server keeps listening after it has left the `kubernetes` Service, so that clients can see the EndpointSlice change. */
 const SHUTDOWN_GRACE_MS = 1_000;
 
+/** Makes a request time out before its etcd call does, even if both began in the same millisecond. */
+const ETCD_CALL_MARGIN_MS = 100;
 /** The longest that a server resumed from a lab snapshot waits for its watch caches to fill before it listens. */
 const RESUME_WAIT_MS = 900;
 /** The lowest verbosity at which failed TLS handshakes are logged. */
@@ -78,12 +81,13 @@ function makeServer(
   const { clock, random, crypto, network } = process;
   const { identity, rootCas } = settings.etcd;
   const client = createEtcdClient({
-    network: loggingFailedDials(network, clock, settings.etcd, (message) => log('warning', message, 'logging.go:55')),
+    network: withDialBackOff(process, settings.etcd, (message) => log('warning', message, 'logging.go:55')),
     clock,
     random: random.fork('etcd-client'),
     endpoints: endpointUrls(settings.etcd),
     // Give an etcd call as long as a whole API request. A broken connection is detected separately.
-    timeoutMs: settings.config.requestTimeoutMs,
+    timeoutMs: settings.config.requestTimeoutMs + ETCD_CALL_MARGIN_MS,
+    retriesReads: settings.config.release.has('retriesEtcdReads'),
     ...(identity && { identity }),
     ...(rootCas.length && { rootCas }),
   });
@@ -151,6 +155,13 @@ function listenOptions(process: Process, settings: ServerSettings, { core }: Api
   };
 }
 
+/** Reads from etcd, and returns its error if the read times out. Other errors pass quickly, and the post-start hooks log and retry them. */
+const findLostQuorum = ({ core }: ApiServer): Promise<string | undefined> =>
+  core.store.currentRevision().then(
+    () => undefined,
+    (error: unknown) => (isEtcdError(error, 'timeout') ? errorMessage(error) : undefined),
+  );
+
 const logFailure = (log: Log, reason: string): void => log('error', `"command failed" err=${JSON.stringify(reason)}`, 'run.go:72');
 
 /**
@@ -205,6 +216,11 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
     return FATAL_EXIT_CODE;
   }
   const { server, stop } = makeServer(process, settings, log, reportReadiness, fail);
+  const allocatorProblem = isResumed || config.release.has('listensWithoutQuorum') ? undefined : await findLostQuorum(server);
+  if (allocatorProblem) {
+    logFailure(log, `cannot create cluster IP allocator: ${allocatorProblem}`);
+    return 1;
+  }
   const options = listenOptions(process, settings, server);
   const start = (): Promise<void> =>
     server.start().then(

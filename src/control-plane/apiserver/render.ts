@@ -18,6 +18,7 @@ import { ROW_BYTES } from './costs/constants.ts';
 import type { OutputMedia } from './media-types.ts';
 import type { EventRenderer } from './registry/watch.ts';
 import { listJson, type ListResult } from './registry/list.ts';
+import { isRequestTimedOut } from './limits.ts';
 
 /** How much of each object a Table row includes. */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
@@ -103,6 +104,12 @@ export function eventRenderer(kind: Kind, media: OutputMedia, { info, release }:
 /** Renders anything thrown as its Status. */
 export function renderError(error: unknown, media: OutputMedia): HttpAnswer {
   const status = statusOf(error);
+  // The real timeout handler writes its Status without a kind or a content type, so client-go prints its own message for 504.
+  if (isRequestTimedOut(error)) {
+    const { message, reason, details, code } = status;
+    const body = `${JSON.stringify({ metadata: {}, status: 'Failure', message, reason, details, code })}\n`;
+    return { status: 504, headers: [['content-type', 'text/plain; charset=utf-8']], body };
+  }
   const answer = textAnswer(status.code ?? 500, media, status);
   const headers: [string, string][] = answer.headers.map(([name, value]) => [name, value]);
   if (status.reason === 'Forbidden') headers.push(['x-content-type-options', 'nosniff']);

@@ -43,7 +43,7 @@ import { createPodLimit } from './pod-limit.ts';
 import { createHealthChecks } from './health/checks.ts';
 import { etcdCheck, sharedProbe } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
-import { readLimitedBody, REQUEST_TIMED_OUT } from './limits.ts';
+import { isRequestTimedOut, readLimitedBody } from './limits.ts';
 import { createSpanSampler } from './load-report.ts';
 import { mediaOfError } from './media-types.ts';
 import type { Descriptions } from './openapi/schemas.ts';
@@ -108,7 +108,7 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
   const serverMetrics = createServerMetrics(metrics);
   const costs = new ServerCosts(options.capacity);
   const logging: Core['logging'] = { verbosity: options.checkpoint?.keep('verbosity', () => logging.verbosity) ?? config.verbosity };
-  const caches = createWatchCaches(etcd, clock, config.release, costs, options.checkpoint?.within(FOR_OUTAGES));
+  const caches = createWatchCaches(etcd, clock, config.release, costs, (...line) => options.log(...line), options.checkpoint?.within(FOR_OUTAGES));
   const store = createObjectStore(
     etcd,
     clock,
@@ -266,7 +266,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       const mayQuoteSecret = info.resource === 'secrets' && info.verb === 'patch' && ![403, 404, 409].includes(answer.status);
       if (spanDetails.trace && !mayQuoteSecret) spanDetails.trace.decision.message = errorMessage(error).slice(0, 1_000);
       if (answer.status === 500) core.failures.internalError(request.method, request.path, error);
-      if (answer.status === 504 && errorMessage(error).endsWith(REQUEST_TIMED_OUT)) core.failures.timedOut(info);
+      if (isRequestTimedOut(error)) core.failures.timedOut(info);
     }
     const impersonated = span && header(request.headers, 'impersonate-user');
     const isRecorded = traceparent || samplesSpan(spanDetails.user, info, answer.status, core.clock.monotonicMs());

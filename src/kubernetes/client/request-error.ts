@@ -35,8 +35,6 @@ function reasonOf(error: NetworkError, host: string): string {
   if (error.kind === 'unknown-host') return error.message;
   if (error.kind === 'server-expects-plain') return 'http: server gave HTTP response to HTTPS client';
   if (error.kind === 'handshake-timeout') return 'net/http: TLS handshake timeout';
-  // client-go notices a silent server by its unanswered HTTP/2 pings.
-  if (error.kind === 'read' && error.code === 'ETIMEDOUT') return 'http2: client connection lost';
   if (error.code === 'EHOSTUNREACH' || error.kind === 'dial-timeout') return `dial tcp ${host}: ${error.message}`;
   if (error.code === 'ECONNREFUSED') return `dial tcp ${host}: connect: connection refused`;
   return error.message;

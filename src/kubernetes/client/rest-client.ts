@@ -139,7 +139,10 @@ const PATCH_MEDIA_TYPES: Readonly<Record<PatchType, string>> = {
   strategic: 'application/strategic-merge-patch+json',
   apply: 'application/apply-patch+yaml',
 };
-const DEFAULT_TIMEOUT_MS = 60_000;
+/** client-go has no default. This one is just above the API server's --request-timeout, so that the server's error arrives first. */
+const DEFAULT_TIMEOUT_MS = 61_000;
+/** client-go's HTTP/2 health check. */
+const KEEP_ALIVE = { idleMs: 30_000, timeoutMs: 15_000, problem: 'http2: client connection lost' } as const;
 const TLS_HANDSHAKE_TIMEOUT_MS = 10_000;
 
 function encodeBody(body: unknown): BodyChunk | undefined {
@@ -183,6 +186,7 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
       address: server.address(),
       port: server.port,
       handshakeTimeoutMs: TLS_HANDSHAKE_TIMEOUT_MS,
+      ...(isTls && { keepAlive: KEEP_ALIVE }),
       ...(config.identity && isTls && { identity: config.identity }),
       ...(isTls && { rootCas: config.rootCas ?? [], serverName: config.serverName ?? server.name }),
       ...(config.insecureSkipVerify && isTls && { insecureSkipVerify: true }),

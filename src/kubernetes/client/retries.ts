@@ -7,6 +7,8 @@ const RESET_RETRY_MS = 1000;
 
 export interface RetryOptions {
   readonly signal?: AbortSignal;
+  /** The longest wait before a retry, whatever Retry-After asks for. */
+  readonly retryAfterMaxMs?: number;
   /** Called after each wait, with the response that requested the retry. The first retry is attempt 1. */
   readonly beforeRetry?: (response: HttpResponse, waitedMs: number, attempt: number) => Promise<void>;
 }
@@ -27,7 +29,7 @@ const isReset = (error: unknown): boolean => error instanceof RequestError && er
 export async function sendWithRetries(
   clock: Clock,
   timeoutMs: number,
-  { signal, beforeRetry }: RetryOptions,
+  { signal, beforeRetry, retryAfterMaxMs = Infinity }: RetryOptions,
   send: (leftMs: number) => Promise<HttpResponse>,
   retriesResets = false,
 ): Promise<HttpResponse | undefined> {
@@ -40,8 +42,9 @@ export async function sendWithRetries(
     } catch (error) {
       if (!retriesResets || !isReset(error) || attempt > RETRIES_MAX || left() <= RESET_RETRY_MS) throw error;
     }
-    const waitMs = response ? retryAfterMs(response) : RESET_RETRY_MS;
-    if (waitMs === undefined || attempt > RETRIES_MAX) return response;
+    const askedMs = response ? retryAfterMs(response) : RESET_RETRY_MS;
+    if (askedMs === undefined || attempt > RETRIES_MAX) return response;
+    const waitMs = Math.min(askedMs, retryAfterMaxMs);
     response?.cancel();
     leftMs = left();
     await clock.sleep(Math.min(waitMs, leftMs), signal);

@@ -1,5 +1,6 @@
 /** Turns an error response into a StatusError. If the body isn't a Status, it builds client-go's generic error. */
 import { failure, isStatus, StatusError, type StatusReason } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 
 const GENERIC: Readonly<Record<number, readonly [StatusReason, string]>> = {
   400: ['BadRequest', 'the server rejected our request for an unknown reason'],
@@ -26,7 +27,7 @@ export function statusErrorOf(code: number, text: string, method: string, path: 
     (code >= 500
       ? ([
           'InternalError',
-          `an error on the server ("${text.slice(0, 2048).trim() || 'unknown'}") has prevented the request from succeeding`,
+          `an error on the server (${quoteGo(text.slice(0, 2048).trim() || 'unknown')}) has prevented the request from succeeding`,
         ] as const)
       : (['', `the server responded with the status code ${code} but did not return more information`] as const));
   const resource = requestedResource(path);

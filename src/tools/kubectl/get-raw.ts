@@ -10,7 +10,7 @@ const REDIRECTS_MAX = 10;
 export async function getRaw({ session, flags }: Invocation): Promise<void> {
   let path = flags.text('raw').replace(/[?&]([^=&]+)(?=&|$)/g, '$&=');
   for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
-    const response = await session.send({ method: 'GET', path, accept: 'application/json, */*' });
+    const response = await session.send({ method: 'GET', path, accept: 'application/json, */*', isRaw: true });
     const location = response.status >= 300 ? header(response.headers, 'location') : undefined;
     if (location === undefined) {
       // Stream the body, because a watch or a followed log never ends.

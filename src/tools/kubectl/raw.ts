@@ -20,6 +20,6 @@ export async function sendRaw({ session, flags }: Invocation, method: 'POST' | '
   if (!/^(\/|https?:)/.test(target)) throw new CommandError(`--raw must be a valid URL path: parse "${target}": invalid URI for request`);
   const [path] = paths;
   const body = path === undefined ? {} : { body: await manifestBytes(session, path), contentType: 'application/json' };
-  const response = await session.send({ method, path: target, accept: 'application/json, */*', ...body });
+  const response = await session.send({ method, path: target, accept: 'application/json, */*', isRaw: true, ...body });
   await session.out(await response.text());
 }

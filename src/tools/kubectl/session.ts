@@ -1,7 +1,7 @@
 /** The state of one kubectl run: its process, configuration, API client and discovery. */
 import { restClient, restConfigOf, statusErrorOf, type RawRequest, type RestClient, type RestConfig } from '#client';
 import { header, type HttpResponse, type Process, type Program } from '#host';
-import { failure, isStatus, parseJson, StatusError, type KeyOrder, type KubeObject } from '#apimachinery';
+import { parseJson, type KeyOrder, type StatusError, type KubeObject } from '#apimachinery';
 import { encodePercent, errorMessage } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
 import { createDiscovery, type Discovery } from './discovery.ts';
@@ -23,6 +23,8 @@ export interface ApiRequest {
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
   readonly headers?: readonly (readonly [string, string])[];
+  /** Set for --raw, where kubectl doesn't know the resource and so can't name it in an error. */
+  readonly isRaw?: boolean;
 }
 
 /** One run of kubectl. */
@@ -108,17 +110,7 @@ function warningText(value: string): string {
 
 /** Converts an error response to a StatusError. */
 export async function errorOfResponse(response: HttpResponse, request?: Pick<RawRequest, 'method' | 'path'>): Promise<StatusError> {
-  const text = await response.text();
-  try {
-    const body: unknown = JSON.parse(text);
-    if (isStatus(body)) return new StatusError(body);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
-  if (request && response.status < 500) return statusErrorOf(response.status, text, request.method, request.path);
-  if (response.status === 404) return failure(404, 'NotFound', 'the server could not find the requested resource', {});
-  if (response.status === 503) return statusErrorOf(503, text, request?.method ?? '', request?.path ?? '');
-  return failure(response.status, 'InternalError', text.trim() || 'unknown');
+  return statusErrorOf(response.status, await response.text(), request?.method ?? '', request?.path ?? '');
 }
 
 /**
@@ -189,7 +181,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
         await session.err(`Warning: ${text}\n`);
       }
       if (response.status < 400) return response;
-      throw await errorOfResponse(response, raw);
+      throw await errorOfResponse(response, request.isRaw ? undefined : raw);
     },
     async json<T>(request: ApiRequest) {
       const response = await session.send(request);

@@ -1,5 +1,5 @@
 /** Waits for an object to reach a state by listing it with a field selector and then watching it, like `kubectl wait`. */
-import type { KubeObject, WatchEvent } from '#apimachinery';
+import { StatusError, type KubeObject, type WatchEvent } from '#apimachinery';
 import { RequestError } from '#client';
 import { pathOf, isNotFound, type ApiResource } from './discovery.ts';
 import { CommandError } from './errors.ts';
@@ -15,6 +15,11 @@ export interface WaitTarget {
 }
 
 const REWATCH_PAUSE_MS = 1_000;
+
+function isOutage(error: unknown): boolean {
+  const code = error instanceof StatusError ? (error.status.code ?? 0) : 0;
+  return error instanceof RequestError || code === 429 || code >= 500;
+}
 
 /** Lists and then watches. Returns true once `done` does, or false if the watch ends first. */
 async function watchOnce(
@@ -79,8 +84,8 @@ export async function waitFor(
       try {
         if (await watchOnce(session, awaited, done, control.signal)) return true;
       } catch (error) {
-        // After the first attempt, retry connection errors, so that the wait survives an API server restart.
-        if (isFirst || !(error instanceof RequestError)) throw error;
+        // After the first attempt, retry these errors, so that the wait survives an API server restart or a loss of quorum.
+        if (isFirst || !isOutage(error)) throw error;
       }
       if (timedOut) return false;
       await clock.sleep(REWATCH_PAUSE_MS);

@@ -16,6 +16,8 @@ const SETTLING_WAITS_MAX = 3;
 const REWATCHING_USER_AGENTS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
 /** The user agents whose requests are retried if the response has a Retry-After header. Scripts and real clients get that response. */
 const RETRIED_USER_AGENTS: readonly string[] = [...REWATCHING_USER_AGENTS, 'dashboard'];
+/** After a loss of quorum, a watch is told to wait for up to 30 s. The page and the lessons have to notice the recovery sooner. */
+const REWATCH_MAX_MS = 1_000;
 
 /** The headers to forward, in addition to Impersonate-*. */
 const PASSED_HEADERS: readonly string[] = [
@@ -150,7 +152,8 @@ export function createFetches(
       try {
         // Wait in a loop, because another write to the kubeconfig during the wait starts a new check.
         for (let waits = 0; kubeconfig.settling && waits < SETTLING_WAITS_MAX; waits++) await kubeconfig.settling;
-        taken = clients.take(lowered, /[?&]watch=/.test(path) ? () => aborter.abort(new Error('the kubeconfig has changed')) : undefined);
+        const isWatch = /[?&]watch=/.test(path);
+        taken = clients.take(lowered, isWatch ? () => aborter.abort(new Error('the kubeconfig has changed')) : undefined);
         const response = await taken.client.request({
           method,
           path,
@@ -159,6 +162,7 @@ export function createFetches(
           signal: aborter.signal,
           timeoutMs: Infinity,
           repeats: RETRIED_USER_AGENTS.includes(header(lowered, 'user-agent') ?? ''),
+          ...(isWatch && { retryAfterMaxMs: REWATCH_MAX_MS }),
         });
         if (response.status < 400) kubeconfig.noteSuccess();
         else if (response.status === 401 || response.status === 403) kubeconfig.noteFailure();

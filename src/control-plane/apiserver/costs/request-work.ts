@@ -1,7 +1,7 @@
 /** Adds up the CPU time and memory that one request needs, and charges them to the machine. */
 import type { Kind } from '#api';
 import type { KubeObject } from '#apimachinery';
-import type { Capacity, Clock, CpuWork } from '#host';
+import { Cancellation, type Capacity, type Clock, type CpuWork } from '#host';
 import { API_COSTS, MIB } from './constants.ts';
 
 /** A part of a request that may be slow. It has no end while it's running, and `fields` are `name:value` pairs for the log. */
@@ -30,6 +30,7 @@ export class RequestWork {
   private owedMs: number;
   private memoryBytes = 0;
   private running: CpuWork | undefined;
+  private cancellation: Cancellation | undefined;
 
   constructor(
     private readonly capacity: Capacity,
@@ -87,6 +88,12 @@ export class RequestWork {
   abort(): void {
     this.aborted = true;
     this.running?.cancel();
+    this.cancellation?.abort(new Error('context canceled'));
+  }
+
+  /** Aborts with the request. Check `aborted` before you take it. */
+  get signal(): AbortSignal {
+    return (this.cancellation ??= new Cancellation()).signal;
   }
 
   /** Runs `task`, and records it as a step. */

@@ -1,10 +1,17 @@
 /** The API server's etcd health check. It reuses recent results, so that frequent health requests don't overload etcd. */
 import type { Clock } from '#host';
+import { errorMessage } from '#stdlib';
 import { withTimeout } from '../limits.ts';
 import type { Check } from './checks.ts';
 
 const PROBE_INTERVAL_MS = 1_000;
 const PROBE_TIMEOUT_MS = 2_000;
+
+const deadlineExceeded = (): Error => new Error('context deadline exceeded');
+
+function rethrowAsProbeError(cause: unknown): never {
+  throw new Error(`error getting data from etcd: ${errorMessage(cause)}`, { cause });
+}
 
 /**
  * Creates a check that probes etcd at most once per second. Calls in between repeat the result of the newest finished probe, or succeed if
@@ -17,7 +24,7 @@ export function etcdCheck(clock: Clock, probe: () => Promise<unknown>): Check {
 
   async function runProbe(): Promise<void> {
     probedAtMs = clock.monotonicMs();
-    const result = withTimeout(clock, PROBE_TIMEOUT_MS, probe());
+    const result = withTimeout(clock, PROBE_TIMEOUT_MS, probe(), deadlineExceeded).catch(rethrowAsProbeError);
     probes.unshift(result);
     try {
       await result;

@@ -129,7 +129,11 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   if (options.continueToken) return listNextPage(core, kind, selection, options, revisionFloor);
   if (revisionFloor > 0 && resourceVersion !== '')
     await ignoreFailure(core.caches.of(kind).waitFor(revisionFloor), 'the cache serves what it has while etcd is unavailable');
-  if (resourceVersion === '0') return listFromCache(core, kind, selection, 0);
+  if (resourceVersion === '0') {
+    // One page without a selector is cheap enough for etcd to stand in for the cache.
+    const usesEtcd = limit > 0 && !selection.hasSelector && core.caches.of(kind).refusal;
+    return usesEtcd ? listFromEtcd(core, kind, selection, options, 0, '') : listFromCache(core, kind, selection, 0);
+  }
   const isExact = resourceVersionMatch === 'Exact' || (resourceVersionMatch === '' && limit > 0 && resourceVersion !== '');
   if (isExact && Number(resourceVersion) < revisionFloor) throw listExpired();
   if (isExact) return listAtRevision(core, kind, selection, options);

@@ -35,8 +35,9 @@ async function readObject(core: Core, exchange: Exchange, kind: Kind): Promise<O
   const { name, namespace, query } = exchange.info;
   const key = storageKey(kind, name, namespace);
   const minRevision = parseResourceVersion(query.get('resourceVersion') ?? '', false);
-  if (minRevision > 0) await core.caches.of(kind).waitFor(minRevision);
-  if (query.get('resourceVersion') === '0') {
+  const usesCache = Boolean(query.get('resourceVersion')) && !core.caches.of(kind).refusal;
+  if (usesCache && minRevision > 0) await core.caches.of(kind).waitFor(minRevision);
+  if (usesCache && query.get('resourceVersion') === '0') {
     const version = core.caches.of(kind).get(key);
     if (version) return objectReply(200, version.object as KubeObject, kind, version.json());
   }

@@ -180,6 +180,8 @@ export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, r
   const selection = selectionOf(kind, exchange.info);
   const options = listOptionsOf(exchange.info, true, core.config.release);
   const cache = core.caches.of(kind);
+  const { refusal } = cache;
+  if (refusal) throw refusal;
   const { resourceVersion, sendInitialEvents } = options;
   const isFromNow = sendInitialEvents || resourceVersion === '' || resourceVersion === '0';
   await cache.waitFor(resourceVersion === '' ? await core.store.currentRevision() : sendInitialEvents ? Number(resourceVersion) : 0);

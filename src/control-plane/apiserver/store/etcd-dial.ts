@@ -1,6 +1,6 @@
 /** Connects to etcd (storagebackend/factory), and logs failures. The API server listens after the first success, or exits on timeout. */
 import { requestErrorOf } from '#client';
-import { NetworkError, type Certificate, type Clock, type Identity, type Network } from '#host';
+import { NetworkError, type Certificate, type Clock, type Identity, type Network, type Random } from '#host';
 
 /** How long the API server waits for etcd at startup before it exits. */
 const GIVE_UP_MS = 20_000;
@@ -9,10 +9,11 @@ const GIVE_UP_MS = 20_000;
  * both.
  */
 const RETRY_MS = 200;
-/** The first pause between log lines about failed attempts. It grows like gRPC's reconnect backoff. */
+/** gRPC's back-off for reconnecting. At startup, it only spaces the log lines. */
 const FIRST_PAUSE_MS = 1_000;
 const PAUSE_GROWTH = 1.6;
 const PAUSE_MAX_MS = 120_000;
+const PAUSE_JITTER = 0.2;
 
 const addressOf = (url: string): string => url.replace(/^https?:\/\/|\/$/g, '');
 
@@ -46,29 +47,40 @@ function failedDialLine(at: number, address: string, why: string): string {
   return `${failed} {Addr: "${address}", ServerName: "${address}", }. Err: connection error: desc = "${why}"`;
 }
 
-/** Returns a network for the running server's etcd client, which logs failed connections with a growing pause for each endpoint. */
-export function loggingFailedDials(network: Network, clock: Clock, options: EtcdDialOptions, log: (message: string) => void): Network {
+/**
+ * Returns a network for the running server's etcd client. It logs each failed connection, and then repeats that failure without dialing
+ * until the endpoint's back-off has passed. So the longer a member was away, the later the server notices that it's back.
+ */
+export function withDialBackOff(
+  { network, clock, random }: { readonly network: Network; readonly clock: Clock; readonly random: Random },
+  options: EtcdDialOptions,
+  log: (message: string) => void,
+): Network {
   const addresses = endpointUrls(options).map(addressOf);
-  const pauses = new Map<string, { readonly pauseMs: number; readonly untilMs: number }>();
+  const pauses = new Map<string, { readonly pauseMs: number; readonly untilMs: number; readonly error: NetworkError }>();
   // A server that resumes from a lab snapshot can be a moment ahead of its etcd, which isn't an outage.
   const quietUntilMs = clock.monotonicMs() + FIRST_PAUSE_MS;
   const onFailure = (address: string, error: NetworkError): void => {
     const last = pauses.get(address);
     const nowMs = clock.monotonicMs();
-    if (nowMs < (last?.untilMs ?? quietUntilMs)) return;
+    if (nowMs < quietUntilMs) return;
     const pauseMs = last ? Math.min(last.pauseMs * PAUSE_GROWTH, PAUSE_MAX_MS) : FIRST_PAUSE_MS;
-    pauses.set(address, { pauseMs, untilMs: nowMs + pauseMs });
+    const jitter = last ? PAUSE_JITTER * (2 * random.next() - 1) : 0;
+    pauses.set(address, { pauseMs, untilMs: nowMs + pauseMs * (1 + jitter), error });
     log(failedDialLine(addresses.indexOf(address), address, transportError(error, address)));
   };
   return {
     ...network,
     async dial(host, port, dialOptions) {
+      const address = `${host}:${port}`;
+      const pause = pauses.get(address);
+      if (pause && clock.monotonicMs() < pause.untilMs) throw pause.error;
       try {
         const connection = await network.dial(host, port, dialOptions);
-        pauses.delete(`${host}:${port}`);
+        pauses.delete(address);
         return connection;
       } catch (error) {
-        if (error instanceof NetworkError) onFailure(`${host}:${port}`, error);
+        if (error instanceof NetworkError) onFailure(address, error);
         throw error;
       }
     },

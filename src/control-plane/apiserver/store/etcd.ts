@@ -17,6 +17,8 @@ export interface EtcdWatchListener {
 export interface EtcdCall {
   /** Identifies the call's parent span. */
   readonly traceparent?: string;
+  /** Ends the call. A write that is still waiting for a connection is then never sent. */
+  readonly signal?: AbortSignal;
 }
 
 /** The part of an etcd client that storage uses. Every method rejects with an Error that carries etcd's text. */

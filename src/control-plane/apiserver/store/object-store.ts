@@ -132,6 +132,10 @@ class EtcdObjectStore implements ObjectStore {
     if (this.work?.aborted) throw storageError(new Error('context canceled'));
   }
 
+  private write(request: etcd.TxnRequest, options: EtcdCall | undefined): Promise<etcd.TxnResponse> {
+    return this.etcd.txn(request, this.work ? { traceparent: options?.traceparent, signal: this.work.signal } : options);
+  }
+
   private async call<T>(operation: string, send: (options?: EtcdCall) => Promise<T>, key = ''): Promise<T> {
     const startedMs = this.clock.monotonicMs();
     const span = this.trace?.(`etcd ${operation}`);
@@ -222,7 +226,7 @@ class EtcdObjectStore implements ObjectStore {
     const answer = await this.call(
       modRevision === 0 ? 'create' : 'update',
       (options) =>
-        this.etcd.txn(
+        this.write(
           {
             compare: [unchanged(key, modRevision), ...linked.map((write) => unchanged(write.key, write.modRevision))],
             success: [
@@ -246,7 +250,7 @@ class EtcdObjectStore implements ObjectStore {
     this.throwIfAborted();
     const answer = await this.call(
       'delete',
-      (options) => this.etcd.txn({ compare: [unchanged(key, modRevision)], success: [{ deleteRange: { key } }], failure: [] }, options),
+      (options) => this.write({ compare: [unchanged(key, modRevision)], success: [{ deleteRange: { key } }], failure: [] }, options),
       key,
     );
     return answer.succeeded ? withResourceVersion(object, String(answer.header.revision)) : undefined;

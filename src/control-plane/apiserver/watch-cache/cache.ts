@@ -1,13 +1,16 @@
 /**
  * The watch cache for one kind (apiserver storage/cacher). A single etcd watch feeds a snapshot, a ring of recent changes and all watchers.
- * Lists with resourceVersion=0 keep working while etcd is down. If the etcd watch's revision is compacted, the cache relists and closes its
- * watchers.
+ * Watches and lists with resourceVersion=0 keep working while etcd is unreachable. But if etcd answers for 30 seconds that it has no
+ * leader, the cache ends its watchers and refuses clients until it has listed again. The server itself keeps reading the old objects, as a
+ * real one reads its informers. If the etcd watch's revision is compacted, the cache also relists and ends its watchers.
  */
 import { storagePrefixOf, type Kind } from '#api';
 import type { etcd } from '#contracts';
+import { isEtcdError } from '#etcd/errors';
 import { NO_CHECKPOINT, type Checkpoint, type Clock, type Stop } from '#host';
 import { resourceVersionTooLarge, tooManyRequests } from '#apimachinery';
 import type { Release } from '#releases';
+import { errorMessage } from '#stdlib';
 import type { ServerCosts } from '../costs/server-costs.ts';
 import { prefixEnd, type Etcd, type EtcdWatch } from '../store/etcd.ts';
 import { createRing, type Ring } from './ring.ts';
@@ -18,14 +21,25 @@ import { createWatcherIndex, type Watcher, type WatcherIndex, type WatchScope } 
 /** How long a read waits for the cache to reach a revision, as in the real cacher. */
 const FRESHNESS_TIMEOUT_MS = 3_000;
 const RETRY_MS = 1_000;
+/** How long the cache retries a watch that etcd refuses for lack of a leader, and the pause after which that time starts over. */
+const NO_LEADER_LIMIT_MS = 30_000;
+const NO_LEADER_RESET_MS = 60_000;
+/** While the cache reinitializes, Retry-After grows exponentially at this rate per second, up to the limit. */
+const RETRY_AFTER_GROWTH = 0.06;
+const RETRY_AFTER_SECONDS_MAX = 30;
+const INITIALIZING = 'storage is (re)initializing';
 /** How long a cache that resumes from a lab snapshot waits for etcd before it serves the objects saved in its checkpoint. */
 const RESUME_WAIT_MS = 500;
+
+export type CacheLog = (level: 'warning' | 'error', message: string, source: string) => void;
 
 export interface WatchCache {
   readonly kind: Kind;
   /** Starts filling the cache, and resolves once it has been filled for the first time. */
   start(): Promise<void>;
   readonly isSynced: boolean;
+  /** Set while the cache has given up on its contents. It's the 429 for a client that needs them. */
+  readonly refusal: Error | undefined;
   /** The cache has seen all changes up to this revision. */
   readonly revision: number;
   /** Increments with every change, so derived indexes can detect that they're stale. */
@@ -37,7 +51,7 @@ export interface WatchCache {
   list(scope?: WatchScope): Version[];
   /**
    * Resolves once the cache has all changes up to `revision`. After three seconds it rejects with 504, or with 429 if the cache was never
-   * filled.
+   * filled. It rejects at once with `refusal`.
    */
   waitFor(revision: number): Promise<void>;
   /** Returns the changes after `revision`, or undefined if the cache no longer has all of them. */
@@ -57,6 +71,11 @@ interface Waiter {
   readonly stop: Stop;
 }
 
+/** Names a kind as Go's logs do: `deployments.apps` for the resource, and `*apps.Deployment` for the type. */
+const resourceOf = ({ plural, group }: Kind): string => (group ? `${plural}.${group}` : plural);
+const goTypeOf = ({ group, version, kind, ownSchema }: Kind): string =>
+  ownSchema ? `${group}/${version}, Kind=${kind}` : `*${group.split('.')[0] || 'core'}.${kind}`;
+
 class Cache implements WatchCache {
   private readonly snapshot: Snapshot;
   private readonly watchers: WatcherIndex = createWatcherIndex();
@@ -68,6 +87,10 @@ class Cache implements WatchCache {
   private retry: Stop = () => undefined;
   /** The contents from a checkpoint, kept until the cache is filled. */
   private saved: { readonly revision: number; readonly values: ReadonlyMap<string, unknown> } | undefined;
+  /** When etcd first and last said that it has no leader. */
+  private noLeader = { firstMs: -Infinity, lastMs: -Infinity };
+  /** When the cache gave up on its contents, and why it hasn't listed again. */
+  private reinitializing: { readonly sinceMs: number; problem?: string } | undefined;
   isSynced = false;
   revision = 0;
   generation = 0;
@@ -78,6 +101,7 @@ class Cache implements WatchCache {
     private readonly clock: Clock,
     private readonly release: Release,
     costs: ServerCosts,
+    private readonly log: CacheLog,
     checkpoint: Checkpoint,
   ) {
     this.snapshot = createSnapshot(costs);
@@ -110,10 +134,47 @@ class Cache implements WatchCache {
       this.replace(answer.kvs, answer.header.revision);
       synced();
       this.follow(synced);
-    } catch {
-      // etcd is unavailable, which the health checks report. Reads keep using the old snapshot.
+    } catch (error) {
+      if (this.reinitializing) this.noteFailedList(this.reinitializing, error);
+      // A cache that has resumed from a lab snapshot has no watch yet, so only its list can show that the quorum is lost.
+      else if (this.isSynced && isEtcdError(error, 'timeout') && this.outlastsNoLeader()) return this.reinitialize(synced);
       this.retryLater(() => void this.relist(synced));
     }
+  }
+
+  private noteFailedList(state: { problem?: string }, error: unknown): void {
+    const problem = `failed to list ${goTypeOf(this.kind)}: ${errorMessage(error)}`;
+    if (problem === state.problem) return;
+    state.problem = problem;
+    this.log('error', `cacher (${resourceOf(this.kind)}): unexpected ListAndWatch error: ${problem}; reinitializing...`, 'cacher.go:480');
+  }
+
+  /** Records that etcd has no leader, and returns whether that has lasted too long. Only the first time is logged. */
+  private outlastsNoLeader(): boolean {
+    const nowMs = this.clock.monotonicMs();
+    if (nowMs - this.noLeader.lastMs >= NO_LEADER_RESET_MS) {
+      this.noLeader.firstMs = nowMs;
+      this.log('error', 'watch chan error: etcdserver: no leader', 'watcher.go:342');
+    }
+    this.noLeader.lastMs = nowMs;
+    return nowMs - this.noLeader.firstMs > NO_LEADER_LIMIT_MS;
+  }
+
+  private reinitialize(synced: () => void): void {
+    this.reinitializing = { sinceMs: this.clock.monotonicMs() };
+    this.noLeader.lastMs = -Infinity;
+    this.retryLater(() => {
+      if (this.watchers.size > 0) this.log('warning', `Terminating all watchers from cacher ${resourceOf(this.kind)}`, 'cacher.go:183');
+      this.watchers.endAll();
+      void this.relist(synced);
+    });
+  }
+
+  get refusal(): Error | undefined {
+    if (!this.reinitializing) return undefined;
+    const { sinceMs, problem } = this.reinitializing;
+    const seconds = Math.exp((RETRY_AFTER_GROWTH * (this.clock.monotonicMs() - sinceMs)) / 1000);
+    return tooManyRequests(problem ? `${INITIALIZING}: ${problem}` : INITIALIZING, Math.floor(Math.min(seconds, RETRY_AFTER_SECONDS_MAX)));
   }
 
   private retryLater(act: () => void): void {
@@ -126,6 +187,7 @@ class Cache implements WatchCache {
 
   private replace(values: readonly StoredValue[], revision: number): void {
     this.saved = undefined;
+    this.reinitializing = undefined;
     const wasSynced = this.isSynced;
     this.snapshot.clear();
     for (const kv of values) this.snapshot.put(this.versionOf(kv));
@@ -147,8 +209,9 @@ class Cache implements WatchCache {
           if (response.canceled) isCompacted ||= (response.compactRevision ?? 0) > 0;
           else if (!response.created || response.events.length > 0) this.applyResponse(response);
         },
-        onEnd: () => {
+        onEnd: (error) => {
           this.watch = undefined;
+          if (isEtcdError(error, 'noLeader') && this.outlastsNoLeader()) return this.reinitialize(synced);
           this.retryLater(() => (isCompacted ? void this.relist(synced) : this.follow(synced)));
         },
       },
@@ -190,6 +253,8 @@ class Cache implements WatchCache {
   }
 
   waitFor(revision: number): Promise<void> {
+    const { refusal } = this;
+    if (refusal) return Promise.reject(refusal);
     if (this.isSynced && this.revision >= revision) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const stop = this.clock.after(FRESHNESS_TIMEOUT_MS, () => {
@@ -197,7 +262,7 @@ class Cache implements WatchCache {
         reject(
           this.isSynced
             ? resourceVersionTooLarge(String(revision), String(this.revision))
-            : tooManyRequests('storage is (re)initializing', 1),
+            : tooManyRequests(INITIALIZING, 1),
         );
       });
       const waiter: Waiter = { revision, resolve, reject, stop };
@@ -248,7 +313,8 @@ export function createWatchCache(
   clock: Clock,
   release: Release,
   costs: ServerCosts,
+  log: CacheLog,
   checkpoint: Checkpoint = NO_CHECKPOINT,
 ): WatchCache {
-  return new Cache(kind, etcd, clock, release, costs, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
+  return new Cache(kind, etcd, clock, release, costs, log, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
 }

@@ -9,7 +9,7 @@ import type { Checkpoint, Clock } from '#host';
 import type { Release } from '#releases';
 import type { ServerCosts } from '../costs/server-costs.ts';
 import type { Etcd } from '../store/etcd.ts';
-import { createWatchCache, type WatchCache } from './cache.ts';
+import { createWatchCache, type CacheLog, type WatchCache } from './cache.ts';
 import { StoredVersion, type Version } from './version.ts';
 
 export interface WatchCaches {
@@ -29,7 +29,7 @@ export interface WatchCaches {
   stop(): void;
 }
 
-export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, costs: ServerCosts, checkpoint?: Checkpoint): WatchCaches {
+export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, costs: ServerCosts, log: CacheLog, checkpoint?: Checkpoint): WatchCaches {
   const caches = new Map<Kind, WatchCache>();
   const started = new Set<WatchCache>();
   const dropped = new WeakSet<Kind>();
@@ -39,7 +39,7 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, co
     return cache.start();
   };
   const add = (kind: Kind): WatchCache => {
-    const cache = createWatchCache(kind, etcd, clock, release, costs, checkpoint);
+    const cache = createWatchCache(kind, etcd, clock, release, costs, log, checkpoint);
     caches.set(kind, cache);
     return cache;
   };

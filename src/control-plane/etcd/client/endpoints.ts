@@ -32,7 +32,7 @@ export interface EndpointSettings {
   readonly insecureSkipVerify?: boolean;
   /** The timeout for connecting. Default 20,000. */
   readonly dialTimeoutMs?: number;
-  /** The ping interval while calls are in flight. Default 30,000. */
+  /** How long a server may be silent before it's pinged. Default 30,000. */
   readonly keepAliveMs?: number;
   /** The timeout for a ping. Default 10,000. */
   readonly keepAliveTimeoutMs?: number;
@@ -47,9 +47,7 @@ export class Endpoint {
   readonly client: RpcClient;
   #backOffMs = 0;
   #backOffUntilMs = 0;
-  #waiting = 0;
   #dialling: Promise<this | Error> | undefined;
-  #stopKeepAlive: (() => void) | undefined;
 
   constructor(
     readonly url: string,
@@ -58,10 +56,11 @@ export class Endpoint {
     const match = /^(https?):\/\/([^:/]+):(\d+)\/?$/.exec(url);
     if (!match) throw new Error(`etcd endpoint is no URL with a port: ${url}`);
     const [, scheme, host, port] = match;
-    const { network, clock, identity, rootCas, dialTimeoutMs = 20_000 } = settings;
+    const { network, clock, identity, rootCas, dialTimeoutMs = 20_000, keepAliveMs = 30_000, keepAliveTimeoutMs = 10_000 } = settings;
     const options: DialOptions = {
       timeoutMs: dialTimeoutMs,
-      userTimeoutMs: settings.keepAliveTimeoutMs ?? 10_000,
+      userTimeoutMs: keepAliveTimeoutMs,
+      keepAlive: { idleMs: keepAliveMs, timeoutMs: keepAliveTimeoutMs, problem: 'keepalive ping failed to receive ACK within timeout' },
       ...(scheme === 'https' && {
         ...(identity && { identity }),
         ...(settings.insecureSkipVerify ? { insecureSkipVerify: true } : { rootCas: rootCas ?? [] }),
@@ -117,33 +116,7 @@ export class Endpoint {
     this.#backOffUntilMs = 0;
   }
 
-  /** Marks a call as in flight until the returned function is called. Keepalive pings are sent while any call is in flight. */
-  beginCall(): () => void {
-    if (++this.#waiting === 1) this.#stopKeepAlive = this.settings.clock.every(this.settings.keepAliveMs ?? 30_000, () => this.#ping());
-    let isDone = false;
-    return () => {
-      if (isDone) return;
-      isDone = true;
-      if (--this.#waiting > 0) return;
-      this.#stopKeepAlive?.();
-      this.#stopKeepAlive = undefined;
-    };
-  }
-
-  #ping(): void {
-    this.client.call('Maintenance/Status', {}, { timeoutMs: this.settings.keepAliveTimeoutMs ?? 10_000 }).then(
-      () => this.succeeded(),
-      (error: unknown) => {
-        // Only a timeout or Unavailable counts as a failed ping. Any other RPC error shows that the server is alive.
-        if (error instanceof RpcError && error.code !== 'DeadlineExceeded' && error.code !== 'Unavailable') return;
-        this.failed();
-        this.client.close();
-      },
-    );
-  }
-
   close(): void {
-    this.#stopKeepAlive?.();
     this.client.close();
   }
 }

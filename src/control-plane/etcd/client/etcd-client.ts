@@ -13,6 +13,8 @@ export interface EtcdClientOptions extends EndpointSettings {
   readonly timeoutMs?: number;
   /** The user name and password. The client logs in before its first call, and again if its token is rejected. */
   readonly user?: Credentials;
+  /** Whether to repeat a read that was sent and failed with Unavailable. Default true. */
+  readonly retriesReads?: boolean;
 }
 
 export interface EtcdCallOptions {
@@ -115,10 +117,8 @@ class Caller {
     let lastDialError: NotSentError | undefined;
     for (let attempt = 1; ; attempt++) {
       let endpoint: Endpoint | undefined;
-      let done: (() => void) | undefined;
       try {
         endpoint = await this.#connected(deadlineMs);
-        done = endpoint.beginCall();
         const timeoutMs = Math.max(1, deadlineMs - this.clock.monotonicMs());
         const response = await endpoint.client.call<Response>(method, request, { timeoutMs, signal, traceparent, metadata });
         endpoint.succeeded();
@@ -133,8 +133,6 @@ class Caller {
           (isFromLearner(error) && this.endpoints.count > 1) ||
           (isRead && isUnavailable(error) && !isEtcdTimeout(error));
         if (!mayRetry || attempt >= RETRIES_MAX || this.clock.monotonicMs() >= deadlineMs) throw error;
-      } finally {
-        done?.();
       }
       if (attempt >= this.endpoints.count) await this.#pause(deadlineMs, signal);
     }
@@ -162,14 +160,14 @@ class Caller {
     if (error.code === 'DeadlineExceeded' || (error.code === 'Unavailable' && !isFromEtcdServer(error))) endpoint.failed();
   }
 
-  async stream<In, Out>(method: string): Promise<{ stream: RpcStream<In, Out>; endpoint: Endpoint }> {
+  async stream<In, Out>(method: string): Promise<RpcStream<In, Out>> {
     const deadlineMs = this.clock.monotonicMs() + this.timeoutMs;
     const metadata = await this.login.metadata();
     for (let attempt = 1; ; attempt++) {
       let endpoint: Endpoint | undefined;
       try {
         endpoint = await this.#connected(deadlineMs);
-        return { stream: await endpoint.client.stream<In, Out>(method, { timeoutMs: this.timeoutMs, metadata }), endpoint };
+        return await endpoint.client.stream<In, Out>(method, { timeoutMs: this.timeoutMs, metadata });
       } catch (error) {
         if (endpoint) this.#recordFailure(endpoint, error);
         if (!(error instanceof NotSentError) || this.clock.monotonicMs() >= deadlineMs) throw error;
@@ -179,23 +177,21 @@ class Caller {
   }
 
   async keepAliveOnce(id: string, options: EtcdCallOptions = {}): Promise<etcd.LeaseKeepAliveResponse> {
-    const { stream, endpoint } = await this.stream<etcd.LeaseKeepAliveResponse, etcd.LeaseKeepAliveRequest>('Lease/LeaseKeepAlive');
+    const stream = await this.stream<etcd.LeaseKeepAliveResponse, etcd.LeaseKeepAliveRequest>('Lease/LeaseKeepAlive');
     const stop = this.clock.after(options.timeoutMs ?? this.timeoutMs, () => stream.cancel());
-    const done = endpoint.beginCall();
     try {
       await stream.send({ id });
       const response = await stream.receive();
       if (!response) throw new RpcError('Unavailable', 'error reading from server: EOF');
       return response;
     } finally {
-      done();
       stop();
       stream.cancel();
     }
   }
 
   async *snapshot(): AsyncGenerator<etcd.SnapshotChunk> {
-    const { stream } = await this.stream<etcd.SnapshotChunk, never>('Maintenance/Snapshot');
+    const stream = await this.stream<etcd.SnapshotChunk, never>('Maintenance/Snapshot');
     try {
       for (let chunk = await stream.receive(); chunk; chunk = await stream.receive()) yield chunk;
     } finally {
@@ -213,7 +209,7 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
   const read =
     <Request, Response>(method: string): Call<Request, Response> =>
     (request, limits) =>
-      caller.call(method, true, request, limits);
+      caller.call(method, options.retriesReads ?? true, request, limits);
   const write =
     <Request, Response>(method: string): Call<Request, Response> =>
     (request, limits) =>
@@ -226,8 +222,8 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
     txn: write('KV/Txn'),
     compact: write('KV/Compact'),
     async watch(request, limits) {
-      const { stream, endpoint } = await caller.stream<etcd.WatchResponse, etcd.WatchRequest>('Watch/Watch');
-      return openWatch(stream, endpoint.beginCall(), options.clock, request, { timeoutMs: caller.timeoutMs, ...limits });
+      const stream = await caller.stream<etcd.WatchResponse, etcd.WatchRequest>('Watch/Watch');
+      return openWatch(stream, options.clock, request, { timeoutMs: caller.timeoutMs, ...limits });
     },
     leaseGrant: write('Lease/LeaseGrant'),
     leaseRevoke: write('Lease/LeaseRevoke'),

@@ -49,10 +49,9 @@ async function confirmation(stream: ClientStream, clock: Clock, timeoutMs: numbe
   }
 }
 
-/** Begins a watch on a fresh stream; `done` is called when it has ended. */
+/** Begins a watch on a fresh stream. */
 export async function openWatch(
   stream: ClientStream,
-  done: () => void,
   clock: Clock,
   request: etcd.WatchCreateRequest,
   options: WatchOptions & { timeoutMs: number },
@@ -63,7 +62,6 @@ export async function openWatch(
     if (isCancelled) return;
     isCancelled = true;
     options.signal?.removeEventListener('abort', cancel);
-    done();
     stream.cancel();
   };
   options.signal?.addEventListener('abort', cancel, { once: true });

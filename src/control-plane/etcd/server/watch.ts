@@ -13,7 +13,7 @@ import { WatchHub, type WatchBatch, type Watcher } from '../mvcc/watch-hub.ts';
 type WatchResponse = etcd.WatchResponse;
 type ServerStream = RpcStream<etcd.WatchRequest, WatchResponse>;
 /**
- * A request to create a watch. With `requireLeader`, the stream ends if the member has no leader for a while. Real etcd takes that option
+ * A request to create a watch. With `requireLeader`, the stream ends if the member has no leader now, or later for a while. Real etcd takes that option
  * as gRPC metadata.
  */
 type CreateRequest = etcd.WatchCreateRequest & { readonly requireLeader?: boolean };
@@ -100,6 +100,7 @@ class WatchStream {
   }
 
   #create(request: CreateRequest): void {
+    if (request.requireLeader && this.member.leaderId === '0') return this.#end(etcdError('noLeader'));
     const key = request.key === '' ? '\0' : request.key;
     const { rangeEnd } = request;
     const wanted = request.watchId ?? 0;
@@ -257,7 +258,7 @@ export class WatchServer {
 
   #checkLeader(): void {
     this.#electionsWithoutLeader = this.#member.leaderId === '0' ? this.#electionsWithoutLeader + 1 : 0;
-    if (this.#electionsWithoutLeader <= NO_LEADER_ELECTIONS) return;
+    if (this.#electionsWithoutLeader < NO_LEADER_ELECTIONS) return;
     for (const stream of this.#streams) if (stream.requiresLeader) stream.fail(etcdError('noLeader'));
   }
 

@@ -17,6 +17,10 @@ export const API_CHANGES = {
   warnsOfHeadlessServiceFields: '1.34',
   warnsOfUnknownFormats: '1.34',
   podSecurityChecksProbeHosts: '1.34',
+  /** The API server repeats a read that etcd couldn't serve. Before, its tracing took the place of the etcd client's retries. */
+  retriesEtcdReads: '1.34',
+  /** With DisableAllocatorDualWrite on by default, the API server no longer reads from etcd before it serves. */
+  listensWithoutQuorum: '1.34',
   /**
    * API Priority and Fairness estimates a list's cost from its bytes instead of its object count. A watch with sendInitialEvents counts as
    * a list.

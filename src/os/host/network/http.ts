@@ -5,7 +5,7 @@
 import { errorMessage } from '#stdlib';
 import type { Identity, Certificate } from '../crypto/crypto.ts';
 import type { Clock } from '../machine/clock.ts';
-import type { Connection, Listener, ListenOptions, Network, Peer, TlsVersion } from './network.ts';
+import type { Connection, KeepAlive, Listener, ListenOptions, Network, Peer, TlsVersion } from './network.ts';
 import { serveHttpBytes } from './http-bytes.ts';
 import {
   header,
@@ -156,6 +156,7 @@ export interface HttpTarget {
   readonly verifiesLikeCurl?: boolean;
   readonly tlsVersions?: readonly TlsVersion[];
   readonly handshakeTimeoutMs?: number;
+  readonly keepAlive?: KeepAlive;
   /** The trace context for the connection. See `DialOptions.traceparent`. */
   readonly traceparent?: string | undefined;
 }
@@ -202,6 +203,7 @@ export function createHttpClient(network: Pick<Network, 'dial'>, clock: Clock, t
       ...(target.tlsVersions && { tlsVersions: target.tlsVersions }),
       traceparent: target.traceparent,
       handshakeTimeoutMs: target.handshakeTimeoutMs,
+      keepAlive: target.keepAlive,
       timeoutMs: Math.min(timeoutMs, 30_000),
     }),
   );

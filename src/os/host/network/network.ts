@@ -26,11 +26,12 @@ export type NetworkErrorKind =
   // EHOSTUNREACH
   | 'unknown-host'
   | 'no-route'
-  // ETIMEDOUT and ECONNRESET. `read` is the failure of an established connection.
+  // ETIMEDOUT and ECONNRESET. `read` is the failure of an established connection, and `unanswered-ping` that of its `KeepAlive`.
   | 'dial-timeout'
   | 'handshake-timeout'
   | 'request-deadline'
   | 'read'
+  | 'unanswered-ping'
   | 'eof'
   // EPROTO
   | 'server-expects-plain'
@@ -130,6 +131,15 @@ export interface Visit {
   readonly ignoresPolicies: boolean;
 }
 
+/** HTTP/2's pings. The peer's process answers them, so they detect a hung process as well as a silent machine. */
+export interface KeepAlive {
+  /** How long the peer may be silent before it's pinged. */
+  readonly idleMs: number;
+  readonly timeoutMs: number;
+  /** The message of the ETIMEDOUT that ends the connection. */
+  readonly problem: string;
+}
+
 export interface DialOptions {
   readonly visit?: Visit;
   /** Client certificate to present when asked. */
@@ -158,6 +168,8 @@ export interface DialOptions {
    * timeout). The peer's kernel acknowledges, so a hung process doesn't trigger it.
    */
   readonly userTimeoutMs?: number;
+  /** Without this, the connection only has TCP's keep-alives, which the peer's kernel answers. */
+  readonly keepAlive?: KeepAlive | undefined;
   /** Makes the kernels along the path record the spans `service.rule`, `pod.accept` and `policy.refused`. */
   readonly traceparent?: string | undefined;
 }

@@ -88,8 +88,9 @@ export type Packet =
   | { readonly t: 'fin'; readonly to: EndId }
   /** During a handshake, `alert` says why the client has refused the server. */
   | { readonly t: 'reset'; readonly to: EndId; readonly alert?: string }
-  | { readonly t: 'ping'; readonly to: EndId; readonly from: EndId }
-  | { readonly t: 'pong'; readonly to: EndId }
+  /** `isFrozen` marks a packet that the kernel sends while the connection's process can't run. */
+  | { readonly t: 'ping'; readonly to: EndId; readonly from: EndId; readonly isFrozen?: true }
+  | { readonly t: 'pong'; readonly to: EndId; readonly isFrozen?: true }
   /**
    * Announces all of the sender's extra addresses. As with gratuitous ARP, the sender takes over each newly listed address, and the one in
    * `claimed`, from any other machine that has it.

@@ -84,6 +84,7 @@ const toRpcError = (error: unknown): RpcError => {
   if (error instanceof NetworkError) {
     // As in gRPC, a broken or timed-out connection is `Unavailable`. Only a call's own deadline is `DeadlineExceeded`.
     if (error.kind === 'read') return new RpcError('Unavailable', `error reading from server: ${error.message}`);
+    if (error.kind === 'unanswered-ping') return new RpcError('Unavailable', error.message);
     if (error.code === 'ETIMEDOUT') return new RpcError('DeadlineExceeded', 'context deadline exceeded');
     if (error.code === 'ECANCELED') return new RpcError('Canceled', 'context canceled');
     return new RpcError('Unavailable', error.message, { cause: error });

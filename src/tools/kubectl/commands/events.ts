@@ -77,7 +77,6 @@ async function run(invocation: Invocation): Promise<void> {
   });
   for await (const line of watchLines(response)) {
     const { type, object } = line as WatchEvent<EventObject>;
-    if (type === 'ERROR') throw new CommandError((object as unknown as { message?: string }).message ?? 'the watch ended with an error');
     if ((type === 'ADDED' || type === 'MODIFIED') && isWanted(object))
       await session.out(printer ? printer.text(typed(object)) : `${alignTabs(rowOf(object), tableLayout, widths)}\n`);
   }

@@ -1,5 +1,5 @@
 /** `kubectl get` prints the server's tables or, with -o, whole objects. It also handles --watch and --raw. */
-import { ageOf, relaxedJsonPath, type KubeObject, type Table, type WatchEvent } from '#apimachinery';
+import { ageOf, relaxedJsonPath, type KubeObject, type Status, type Table, type WatchEvent } from '#apimachinery';
 import { klogLine } from '#client';
 import type { HttpResponse } from '#host';
 import { allNamespacesFlag, defineFlag, filenameFlags, outputFlags, selectorFlags } from '../common-flags.ts';
@@ -172,12 +172,16 @@ async function printObjects(invocation: Invocation, targets: readonly Target[]):
   throwCollected(errors);
 }
 
-/** Returns a function that formats the output of --watch: first the initial list, and then each watch event. */
+/** Returns a function that formats the output of --watch: first the initial list, and then each watch event, even an error. */
 function watchWriter(invocation: Invocation, resource: ApiResource): (bodies: readonly KubeObject[], type: string) => Iterable<string> {
   const { session, flags } = invocation;
   const [printer, tables] = [objectPrinter(session, flags, true), printerFor(invocation, resource, flags.on('show-kind'))];
   const hasEvents = flags.on('output-watch-events');
   return function* (bodies, type) {
+    if (!printer && type === 'ERROR') {
+      yield tables.printStatus(bodies[0] as unknown as Status);
+      return;
+    }
     if (!printer) {
       const parts = bodies.map((body) => asTable(body, resource, session.nowMs()));
       const field = flags.on('server-print') && !hasEvents ? flags.text('sort-by') : '';
@@ -260,11 +264,7 @@ async function printEvents({ session, flags }: Invocation, response: HttpRespons
     for await (const line of watchLines(response)) {
       const { type, object } = line as WatchEvent<KubeObject>;
       if (type === 'BOOKMARK') continue;
-      if (type === 'ERROR')
-        throw new CommandError(
-          `an error on the server ("${(object as unknown as { message?: string }).message ?? 'unknown'}") has prevented the request from succeeding`,
-        );
-      for (const text of write([object], type)) await session.out(text);
+      for (const text of write([object as KubeObject], type)) await session.out(text);
     }
   } catch (error) {
     if (!isOver) throw error;

@@ -1,5 +1,5 @@
 /** Prints the server's Table for `kubectl get`, and adds the columns that the flags ask for. */
-import type { Table, TableRow } from '#apimachinery';
+import type { Status, Table, TableRow } from '#apimachinery';
 import { alignTabs } from '#stdlib';
 import { goText } from '#stdlib/template';
 import { tableLayout } from './layouts.ts';
@@ -36,6 +36,14 @@ function formatLabels(labels: Readonly<Record<string, string>> | undefined): str
 
 const labelHeader = (label: string): string => label.slice(label.lastIndexOf('/') + 1).toUpperCase();
 
+const STATUS_COLUMNS = ['Status', 'Reason', 'Message'].map((name) => ({
+  name,
+  type: 'string',
+  format: '',
+  description: '',
+  priority: 0,
+}));
+
 /** Prints a Table. It keeps its column widths between calls, so that the rows of a watch line up. */
 export class TablePrinter {
   private readonly widths: number[] = [];
@@ -71,6 +79,15 @@ export class TablePrinter {
       ...options.labelColumns.map((label) => metadata?.labels?.[label] ?? ''),
       ...(options.showLabels ? [formatLabels(metadata?.labels)] : []),
     ].join('\t');
+  }
+
+  /** Prints the error that ends a watch, under a header of its own. The row has no object, so it has no labels either. */
+  printStatus({ status, reason, message }: Status): string {
+    const { options } = this;
+    const cells = [options.kindPrefix ? `${options.kindPrefix}/${status}` : status, reason, message].map(cellText);
+    const row = [...(options.withEvents ? ['ERROR   '] : []), ...(options.withNamespace ? [''] : []), ...cells].join('\t');
+    this.columns = STATUS_COLUMNS;
+    return `${alignTabs(options.noHeaders ? row : `${this.headers()}\n${row}`, tableLayout, this.widths)}\n`;
   }
 
   /** The text of a table's rows, with the header the first time. */

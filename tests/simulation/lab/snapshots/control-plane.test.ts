@@ -82,7 +82,7 @@ test.each([0, 20_000])(
       await student.out(`ssh root@worker-1 'crictl exec $(crictl ps -q --name main) wget -T1 -qO- web' | grep title`),
       await on('control-plane-1', 'crictl ps -a | grep -E "etcd|apiserver" | cut -c1-13'),
     ]);
-    expect(original.join('')).toMatch(/deadline exceeded\nyes\n[^]*last\n\[-\]etcd[^]*default\/last[^]*Welcome/);
+    expect(original.join('')).toMatch(/deadline exceeded\nyes\n[^]*last\nError from server .*\\n\[-\]etcd[^]*default\/last[^]*Welcome/);
     expect(resumed).toEqual(original);
     await student.powerOn('control-plane-2');
     await everyApiServerReady(student);

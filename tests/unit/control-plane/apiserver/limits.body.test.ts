@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { encodeProtobuf } from '#api';
 import type { BodyChunk } from '#host';
-import { readLimitedBody, withTimeout } from '../../../../src/control-plane/apiserver/limits.ts';
+import { readLimitedBody, requestTimedOut, withTimeout } from '../../../../src/control-plane/apiserver/limits.ts';
 import { createManualClock } from './lab/manual-clock.ts';
 import { requestOf, startLab } from './lab/server.ts';
 
@@ -35,7 +35,11 @@ it('refuses a body of more than 3 MiB', async () => {
 it('calls onTimeout only for work that is still running', async () => {
   const [clock, timedOut] = [createManualClock(), [] as number[]];
   const works = [Promise.resolve(), Promise.reject(new Error('lost')), clock.sleep(11)];
-  const results = Promise.allSettled(works.map((work, index) => withTimeout(clock, 10, work, () => timedOut.push(index))));
+  const onTimeout = (index: number) => (): Error => {
+    timedOut.push(index);
+    return requestTimedOut();
+  };
+  const results = Promise.allSettled(works.map((work, index) => withTimeout(clock, 10, work, onTimeout(index))));
   await clock.advance(10);
   expect([await results, timedOut]).toMatchObject([
     [{ status: 'fulfilled' }, { reason: { message: 'lost' } }, { reason: { status: { code: 504 } } }],

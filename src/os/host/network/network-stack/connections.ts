@@ -2,7 +2,7 @@
 import { createConnectionEnd, type ConnectionEnd } from '../connection-end.ts';
 import { IntegerMap } from '../../machine/integer-map.ts';
 import type { ProcessScope, ScopeOwner } from '../../machine/process-scope.ts';
-import { NetworkError, type Address, type Message, type Peer } from '../network.ts';
+import { NetworkError, type Address, type KeepAlive, type Message, type Peer } from '../network.ts';
 import type { ConnectionPacket, EndId, Endpoint, Transmit } from '../packets.ts';
 import type { Direction, PacketFilter } from './packet-filter.ts';
 import { packetOutcome, hasMoved, type Path } from './paths.ts';
@@ -13,10 +13,8 @@ import type { Random } from '../../machine/random.ts';
 import type { RunQueue } from '../../machine/run-queue.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
 
-/** The idle time after which a connection is pinged, as HTTP/2 clients do. */
-const KEEP_ALIVE_IDLE_MS = 30_000;
-/** How long to wait for a keep-alive's reply before the connection ends with ETIMEDOUT. */
-const KEEP_ALIVE_TIMEOUT_MS = 15_000;
+/** The kernel's keep-alives, for a connection that has none of its own. */
+const TCP_KEEP_ALIVE: KeepAlive = { idleMs: 30_000, timeoutMs: 15_000, problem: 'read: connection timed out' };
 const KEEP_ALIVE_SWEEP_MS = 5_000;
 /** How often connections are checked for timeouts while any of them has a TCP user timeout. */
 const USER_TIMEOUT_SWEEP_MS = 1_000;
@@ -48,6 +46,7 @@ export interface NewConnection {
   readonly namespace: string;
   /** See DialOptions. */
   readonly userTimeoutMs?: number | undefined;
+  readonly keepAlive?: KeepAlive | undefined;
   readonly relay: Relayed | undefined;
   readonly path: Path;
 }
@@ -90,13 +89,30 @@ export interface Connections {
 
 interface TrackedConnection {
   readonly end: ConnectionEnd;
-  readonly owner: ScopeOwner;
+  readonly scope: ProcessScope;
   readonly remoteId: EndId;
   readonly machine: Address | undefined;
   readonly namespace: string;
   readonly userTimeoutMs: number;
+  readonly keepAlive: KeepAlive | undefined;
   readonly relay: Relayed | undefined;
   readonly path: Path;
+}
+
+const isFrozen = ({ scope }: TrackedConnection): boolean => scope.state === 'stopped';
+
+/** Whether a connection can fail although both of its ends exist. */
+const isRemote = ({ machine, relay, path }: TrackedConnection): boolean =>
+  machine !== undefined || relay !== undefined || path.holder !== undefined;
+
+/**
+ * Whether a load balancer's idle timeout has passed. If it's longer than the keep-alive interval, HTTP/2's pings prevent it. So do the
+ * kernel's keep-alives while they're answered: they can be sent seconds late, so the silence alone doesn't count.
+ */
+function isIdleAtRelay({ end, relay, keepAlive }: TrackedConnection, silentMs: number): boolean {
+  const idleMs = relay?.session?.idleMs ?? Infinity;
+  if (silentMs < idleMs) return false;
+  return idleMs <= (keepAlive ?? TCP_KEEP_ALIVE).idleMs || (!keepAlive && end.pingedMs !== undefined);
 }
 
 function feed(end: ConnectionEnd, packet: ConnectionPacket): void {
@@ -117,9 +133,11 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket): void {
 export function createConnections({ queue, timers, random, transmit, routing, filter }: ConnectionsOptions): Connections {
   const ends = new IntegerMap<TrackedConnection>();
   let nextEnd: EndId = 1 + random.below(0x7fff_ffff);
-  let remoteEnds = 0;
+  let sweptEnds = 0;
   let endsWithUserTimeout = 0;
   let sweeping = false;
+  /** The connections whose frozen process has been pinged. */
+  const owingPong = new WeakSet<TrackedConnection>();
   /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
   const stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
   const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean =>
@@ -149,43 +167,68 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     if (relay && !relay.gate.isOpen) relay.gate.hold(() => transmit(machine, packet));
     else transmit(machine, packet);
   };
-  const maybeSweep = (): void => {
-    if (sweeping || remoteEnds === 0) return;
+  const sweepIntervalMs = (): number => (endsWithUserTimeout > 0 ? USER_TIMEOUT_SWEEP_MS : KEEP_ALIVE_SWEEP_MS);
+  const maybeSweep = (withinMs = Infinity): void => {
+    if (sweeping || sweptEnds === 0) return;
     sweeping = true;
-    timers.set(endsWithUserTimeout > 0 ? USER_TIMEOUT_SWEEP_MS : KEEP_ALIVE_SWEEP_MS, () => queue.enqueue(sweep));
+    timers.set(Math.min(withinMs, sweepIntervalMs()), () => queue.enqueue(sweep));
+  };
+  const ping = (tracked: TrackedConnection): void =>
+    send(tracked, { t: 'ping', to: tracked.remoteId, from: tracked.end.id, ...(isFrozen(tracked) && { isFrozen: true }) });
+  /** The kernel answers at once, and a frozen process when it's resumed. */
+  const answerPing = (tracked: TrackedConnection, to: EndId): void => {
+    if (!isFrozen(tracked)) return send(tracked, { t: 'pong', to });
+    send(tracked, { t: 'pong', to, isFrozen: true });
+    if (owingPong.has(tracked)) return;
+    owingPong.add(tracked);
+    tracked.scope.deliver(() => {
+      owingPong.delete(tracked);
+      if (ends.has(tracked.end.id)) send(tracked, { t: 'pong', to });
+    });
+  };
+  /** Pings a silent peer, or gives up on it. Returns the time that an earlier ping has left, or else Infinity. */
+  const checkKeepAlive = (tracked: TrackedConnection): number => {
+    const { end, remoteId, keepAlive } = tracked;
+    const { idleMs, timeoutMs, problem } = keepAlive ?? TCP_KEEP_ALIVE;
+    if (end.pingedMs !== undefined) {
+      const leftMs = Math.round(end.pingedMs + timeoutMs - timers.nowMs);
+      if (leftMs > 0) return leftMs;
+      if (keepAlive) send(tracked, { t: 'reset', to: remoteId });
+      end.fail(new NetworkError('ETIMEDOUT', problem, keepAlive ? 'unanswered-ping' : 'read'));
+    } else if (timers.nowMs - end.lastReceivedMs >= idleMs) {
+      // The timeout counts from when the ping was due, unless the machine itself has been frozen since.
+      const dueMs = Math.max(end.lastReceivedMs + idleMs, timers.nowMs - sweepIntervalMs());
+      const localPeer = isRemote(tracked) ? undefined : ends.get(remoteId);
+      // A running process on this machine would answer, so save the packets.
+      if (localPeer && !isFrozen(localPeer)) end.lastReceivedMs = dueMs;
+      else {
+        end.pingedMs = dueMs;
+        ping(tracked);
+      }
+    }
+    return Infinity;
   };
   const sweep = (): void => {
     sweeping = false;
     for (const tracked of stalled.keys())
       if (!ends.has(tracked.end.id) && timers.nowMs - tracked.end.lastReceivedMs > ORPHAN_MS) stalled.delete(tracked);
+    let nextMs = Infinity;
     for (const tracked of ends.values()) {
-      const { end, machine, remoteId, userTimeoutMs, relay, path } = tracked;
-      if (machine === undefined && !relay && !path.holder) continue;
-      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, a keep-alive normally prevents it. This sweep
-      // also sends the keep-alives and can run seconds late, so apply such a timeout only after a keep-alive has gone unanswered.
-      const silentMs = timers.nowMs - end.lastReceivedMs;
-      if (
-        relay?.session &&
-        silentMs >= relay.session.idleMs &&
-        (relay.session.idleMs <= KEEP_ALIVE_IDLE_MS || end.pingedMs !== undefined)
-      ) {
-        relay.session.end('idle');
+      const { end, userTimeoutMs, relay } = tracked;
+      const isLocal = !isRemote(tracked);
+      if (isLocal && !tracked.keepAlive) continue;
+      const unansweredMs = isLocal ? 0 : timers.nowMs - (end.unansweredSinceMs ?? timers.nowMs);
+      if (isIdleAtRelay(tracked, timers.nowMs - end.lastReceivedMs)) {
+        relay?.session?.end('idle');
         resetSender(tracked, 'in');
-        continue;
-      }
-      const unansweredMs = end.unansweredSinceMs === undefined ? 0 : timers.nowMs - end.unansweredSinceMs;
-      if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
-      // The simulated TCP has no ACKs, so a ping checks that the other machine is still reachable.
-      else if (unansweredMs > 0 && userTimeoutMs !== Infinity) send(tracked, { t: 'ping', to: remoteId, from: end.id });
-      else if (end.pingedMs !== undefined) {
-        if (timers.nowMs - end.pingedMs >= KEEP_ALIVE_TIMEOUT_MS)
-          end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
-      } else if (timers.nowMs - end.lastReceivedMs >= KEEP_ALIVE_IDLE_MS) {
-        end.pingedMs = timers.nowMs;
-        send(tracked, { t: 'ping', to: remoteId, from: end.id });
+      } else if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', TCP_KEEP_ALIVE.problem, 'read'));
+      else {
+        // The simulated TCP has no ACKs, so a ping checks that the other machine is still reachable.
+        if (unansweredMs > 0 && userTimeoutMs !== Infinity) ping(tracked);
+        nextMs = Math.min(nextMs, checkKeepAlive(tracked));
       }
     }
-    maybeSweep();
+    maybeSweep(nextMs);
   };
   const deliver = (machine: Address | undefined, packet: ConnectionPacket): boolean => {
     const tracked = ends.get(packet.to);
@@ -195,18 +238,18 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
       return true;
     }
     if (!passes(tracked, 'in', packet)) return true;
-    tracked.end.lastReceivedMs = timers.nowMs;
-    tracked.end.pingedMs = undefined;
     tracked.end.unansweredSinceMs = undefined;
-    if (packet.t === 'ping') send(tracked, { t: 'pong', to: packet.from });
+    if (!tracked.keepAlive || !('isFrozen' in packet)) {
+      tracked.end.lastReceivedMs = timers.nowMs;
+      tracked.end.pingedMs = undefined;
+    }
+    if (packet.t === 'ping') answerPing(tracked, packet.from);
     else feed(tracked.end, packet);
     return true;
   };
   return {
     newId: () => nextEnd++,
-    establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs = Infinity, relay, path }) {
-      const isRemote = machine !== undefined || relay !== undefined || path.holder !== undefined;
-      const isBounded = isRemote && userTimeoutMs !== Infinity;
+    establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs = Infinity, keepAlive, relay, path }) {
       const end = createConnectionEnd({
         id,
         remoteId,
@@ -221,14 +264,16 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
         nowMs: timers.nowMs,
         onGone: () => {
           relay?.session?.end('closed');
-          if (!ends.delete(id) || !isRemote) return;
-          remoteEnds--;
+          if (!ends.delete(id) || !isSwept) return;
+          sweptEnds--;
           if (isBounded) endsWithUserTimeout--;
         },
       });
-      const tracked: TrackedConnection = { end, owner: scope.owner, remoteId, machine, namespace, userTimeoutMs, relay, path };
+      const tracked: TrackedConnection = { end, scope, remoteId, machine, namespace, userTimeoutMs, keepAlive, relay, path };
+      const isSwept = isRemote(tracked) || keepAlive !== undefined;
+      const isBounded = isRemote(tracked) && userTimeoutMs !== Infinity;
       ends.set(id, tracked);
-      if (isRemote) remoteEnds++;
+      if (isSwept) sweptEnds++;
       if (isBounded) endsWithUserTimeout++;
       maybeSweep();
       return end;
@@ -255,7 +300,7 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
       for (const tracked of ends.values()) if (tracked.namespace === namespace) tracked.end.connection.reset();
     },
     list: () =>
-      Array.from(ends.values(), ({ owner, end: { connection, unread } }) => ({
+      Array.from(ends.values(), ({ scope: { owner }, end: { connection, unread } }) => ({
         localAddress: connection.localAddress,
         localPort: connection.localPort,
         peer: connection.peer,

@@ -135,10 +135,10 @@ export function createDiallers(parts: StackParts): Diallers {
       ...(tlsVersion && { tlsVersion }),
     };
     const namespace = namespaces.at(dial.local.address)?.name ?? 'host';
-    const { userTimeoutMs } = dial.options;
+    const { userTimeoutMs, keepAlive } = dial.options;
     const { scope, local, relay } = dial;
     dial.settle(
-      connections.establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs, relay, path: dial.sent!.path }),
+      connections.establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs, keepAlive, relay, path: dial.sent!.path }),
     );
   };
   const startOver = (dial: Dialling, refusedBy?: readonly Endpoint[]): void => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { NetworkError, type Certificate, type Identity, type Network } from '#host';
-import { endpointUrls, reachEtcd } from '../../../../../src/control-plane/apiserver/store/etcd-dial.ts';
+import { NetworkError, seededRandom, type Certificate, type Identity, type Network } from '#host';
+import { endpointUrls, reachEtcd, withDialBackOff } from '../../../../../src/control-plane/apiserver/store/etcd-dial.ts';
 import { createManualClock } from '../lab/manual-clock.ts';
 
 const identity = { chain: [] } as unknown as Identity;
@@ -54,4 +54,35 @@ it('logs less and less often, and gives up after 20 seconds', async () => {
 
 it("doesn't hide an error that isn't the network's", async () => {
   await expect(reach(['a:1'], () => Promise.reject(new Error('bug'))).result).rejects.toThrow('bug');
+});
+
+it("dials a lost member with gRPC's back-off, and starts over after a success", async () => {
+  const clock = createManualClock();
+  const dialedMs: number[] = [];
+  const logs: string[] = [];
+  let isUp = false;
+  const dial = async (): Promise<object> => {
+    dialedMs.push(clock.monotonicMs());
+    if (!isUp) throw new NetworkError('ECONNREFUSED', 'connect: connection refused');
+    return {};
+  };
+  const process = { network: { dial } as unknown as Network, clock, random: seededRandom('back-off') };
+  const network = withDialBackOff(process, { ...plain, endpoints: ['a:1'] }, (line) => logs.push(line));
+  const tryFor = async (ms: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+      await clock.advance(100);
+      await Promise.allSettled([network.dial('a', 1)]);
+    }
+  };
+  await clock.advance(1_000);
+  await tryFor(600_000);
+  expect([dialedMs.length > 11, logs.length]).toEqual([true, dialedMs.length]);
+  for (const [at, ms] of dialedMs.slice(1).entries())
+    expect(Math.abs((ms - dialedMs[at]!) / Math.min(1_000 * 1.6 ** at, 120_000) - 1)).toBeLessThan(0.27);
+  isUp = true;
+  await tryFor(150_000);
+  isUp = false;
+  dialedMs.length = 0;
+  await tryFor(1_100);
+  expect(dialedMs[1]! - dialedMs[0]!).toBe(1_000);
 });

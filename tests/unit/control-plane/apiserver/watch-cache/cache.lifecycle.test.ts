@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { kindOf } from '#api';
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { NO_CHECKPOINT, type Checkpoint } from '#host';
 import { CURRENT, releaseNamed } from '#releases';
 import type { EtcdWatchListener } from '../../../../../src/control-plane/apiserver/store/etcd.ts';
@@ -14,7 +15,8 @@ import { countCosts, podKind, storedPod } from './fixtures.ts';
 function setUp(checkpoint: Checkpoint = NO_CHECKPOINT, kind = podKind) {
   const clock = createManualClock();
   const etcd = createMemoryEtcd(clock);
-  const cache = createWatchCache(kind, etcd, clock, releaseNamed(CURRENT), countCosts(), checkpoint);
+  const logs: string[] = [];
+  const cache = createWatchCache(kind, etcd, clock, releaseNamed(CURRENT), countCosts(), (_, line) => logs.push(line), checkpoint);
   const seen: string[] = [];
   cache.addWatcher({
     scope: {},
@@ -24,7 +26,7 @@ function setUp(checkpoint: Checkpoint = NO_CHECKPOINT, kind = podKind) {
   const write = (path: string, key = `${kind.storagePrefix}/${path}`) =>
     etcd.txn({ compare: [], success: [{ put: { key, value: storedPod(path).value } }], failure: [] });
   const names = (): string[] => cache.list().map(({ object }) => object.metadata.name);
-  return { clock, etcd, cache, seen, write, names };
+  return { clock, etcd, cache, seen, logs, write, names };
 }
 
 it('retries its first list every second, and refuses to wait for it for longer than three', async () => {
@@ -127,4 +129,73 @@ it('prefers etcd to its checkpoint', async () => {
   await cache.start();
   await clock.advance(500);
   expect(names()).toEqual([]);
+});
+
+/** Makes etcd refuse watches with `watchError` and lists with a timeout, until the returned function is called. */
+function refuseAll({ etcd, clock }: ReturnType<typeof setUp>, watchError: Error): () => void {
+  const working = { watch: etcd.watch.bind(etcd), range: etcd.range.bind(etcd) };
+  etcd.watch = (_request, listener) => {
+    clock.after(0, () => listener.onEnd(watchError));
+    return { cancel: () => undefined, requestProgress: () => undefined };
+  };
+  etcd.range = () => Promise.reject(etcdError('timeout'));
+  etcd.breakWatches();
+  return () => void Object.assign(etcd, working);
+}
+
+it('gives up after 30 s without a leader, asks clients for more and more patience, and recovers', async () => {
+  const bench = setUp();
+  const { clock, cache, seen, logs, write, names } = bench;
+  await write('x/a');
+  await cache.start();
+  await settle();
+  const recover = refuseAll(bench, etcdError('noLeader'));
+  await clock.advance(31_500);
+  expect([cache.refusal, seen]).toEqual([undefined, []]);
+  await clock.advance(1_000);
+  const refusal = (message: string, retryAfterSeconds: number) => ({ status: { code: 429, message, details: { retryAfterSeconds } } });
+  await expect(cache.waitFor(0)).rejects.toMatchObject(refusal('storage is (re)initializing', 1));
+  await clock.advance(30_000);
+  const problem = 'failed to list *core.Pod: etcdserver: request timed out';
+  expect(cache.refusal).toMatchObject(refusal(`storage is (re)initializing: ${problem}`, 6));
+  await clock.advance(60_000);
+  expect(cache.refusal).toMatchObject({ status: { details: { retryAfterSeconds: 30 } } });
+  expect([seen, names(), cache.isSynced]).toEqual([['end'], ['a'], true]);
+  expect(logs).toEqual([
+    'watch chan error: etcdserver: no leader',
+    'Terminating all watchers from cacher pods',
+    `cacher (pods): unexpected ListAndWatch error: ${problem}; reinitializing...`,
+  ]);
+  recover();
+  await write('x/b');
+  await clock.advance(1_000);
+  expect([cache.refusal, names()]).toEqual([undefined, ['a', 'b']]);
+});
+
+it('keeps its watchers while its member is unreachable, and through two losses of the leader that are a minute apart', async () => {
+  const bench = setUp();
+  await bench.cache.start();
+  await settle();
+  for (const [error, ms] of [
+    [etcdError('noLeader'), 25_000],
+    [new Error('connection refused'), 120_000],
+    [etcdError('noLeader'), 25_000],
+  ] as const) {
+    const recover = refuseAll(bench, error);
+    await bench.clock.advance(ms);
+    recover();
+    await bench.clock.advance(2_000);
+  }
+  expect([bench.cache.refusal, bench.seen]).toEqual([undefined, []]);
+});
+
+it('also gives up on its checkpoint if the quorum stays lost', async () => {
+  const first = createTestCheckpoint();
+  await setUp(first).cache.start();
+  const bench = setUp(first.resume());
+  refuseAll(bench, etcdError('noLeader'));
+  await Promise.all([bench.cache.start(), bench.clock.advance(30_000)]);
+  expect(bench.cache.refusal).toBeUndefined();
+  await bench.clock.advance(4_000);
+  expect([bench.cache.refusal?.message, bench.seen]).toEqual([expect.stringContaining('storage is (re)initializing'), ['end']]);
 });

@@ -10,7 +10,7 @@ function setUp() {
   const [clock, costs] = [createManualClock(), countCosts()];
   const etcd = createMemoryEtcd(clock);
   const write = (path: string) => etcd.txn({ compare: [], success: [{ put: storedPod(path) }], failure: [] });
-  return { etcd, costs, write, caches: createWatchCaches(etcd, clock, releaseNamed(CURRENT), costs) };
+  return { etcd, costs, write, caches: createWatchCaches(etcd, clock, releaseNamed(CURRENT), costs, () => undefined) };
 }
 
 it('starts an on-demand cache only when a started server uses it', async () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { etcdError } from '#etcd/errors';
 import { Endpoints } from '../../../../../src/control-plane/etcd/client/endpoints.ts';
+import { track } from '../fakes.ts';
 import { startHost } from '../host-bench.ts';
 
 async function setUp(ports: number[], first = 0) {
   const host = await startHost();
   const urls = ports.map((port) => `http://localhost:${port}`);
-  const endpoints = new Endpoints({ ...host.process, endpoints: urls, keepAliveMs: 1_000, keepAliveTimeoutMs: 100 }, first);
+  const endpoints = new Endpoints({ ...host.process, endpoints: urls }, first);
   return { ...host, endpoints, pick: () => host.settle(Promise.resolve(endpoints.pick())) };
 }
 
@@ -61,31 +61,30 @@ describe('the endpoints', () => {
 });
 
 describe('the keepalive', () => {
-  it('pings while any call is in flight', async () => {
-    const { serve, pick, simulation, endpoints } = await setUp([1]);
-    let pings = 0;
-    await serve(1, { unary: { 'Maintenance/Status': async () => ++pings } });
-    const endpoint = await pick();
-    const [first, second] = [endpoint.beginCall(), endpoint.beginCall()];
-    const counts: number[] = [];
-    for (const act of [first, first, second, () => endpoint.beginCall(), () => endpoints.close()]) {
-      act();
-      await simulation.run(1_010);
-      counts.push(pings);
-    }
-    expect(counts).toEqual([1, 2, 2, 3, 3]);
+  it('fails a call 40 s after a frozen server last answered, and keeps an idle connection to a running one', async () => {
+    const { etcd, client, settle, simulation } = await startHost();
+    const { child } = await etcd();
+    const patient = client({ timeoutMs: 60_000 });
+    const watch = await settle(patient.watch({ key: 'a' }));
+    const watching = track(watch.receive());
+    await simulation.run(100_000);
+    await settle(patient.put({ key: 'b', value: '1' }));
+    child.kill('STOP');
+    const writing = track(patient.put({ key: 'b', value: '2' }));
+    await simulation.run(39_900);
+    expect([watching.outcome, writing.outcome]).toEqual(['pending', 'pending']);
+    await simulation.run(200);
+    expect([watching.outcome, writing.outcome]).toEqual(Array(2).fill('keepalive ping failed to receive ACK within timeout'));
   });
 
-  it.each([
-    ['is ignored', () => new Promise(() => undefined), false],
-    ['fails with Unavailable', () => Promise.reject(etcdError('stopped')), false],
-    ['is refused', () => Promise.reject(etcdError('permissionDenied')), true],
-  ])('closes the connection only for a dead server, when a ping %s', async (_name, answer, isAlive) => {
-    const { serve, pick, simulation } = await setUp([1]);
-    await serve(1, { unary: { 'Maintenance/Status': answer } });
-    const endpoint = await pick();
-    endpoint.beginCall();
-    await simulation.run(1_200);
-    expect([endpoint.isConnected, endpoint.backoffEndsMs === 0]).toEqual([isAlive, isAlive]);
+  it('counts the answer of a server that resumes in time', async () => {
+    const { etcd, client, settle, simulation } = await startHost();
+    const { child } = await etcd();
+    const watching = track((await settle(client().watch({ key: 'a' }))).receive());
+    child.kill('STOP');
+    await simulation.run(39_000);
+    child.kill('CONT');
+    await simulation.run(30_000);
+    expect(watching.outcome).toBe('pending');
   });
 });

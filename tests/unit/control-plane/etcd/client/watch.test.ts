@@ -9,10 +9,9 @@ const EOF = 'error reading from server: EOF';
 
 function setUp(responses: (etcd.WatchResponse | undefined)[], options: WatchOptions = {}) {
   const [clock, server] = [createManualClock(), fakeStream<etcd.WatchResponse, etcd.WatchRequest>()];
-  let doneCount = 0;
   server.push(...responses);
-  const opening = openWatch(server.stream, () => doneCount++, clock, { key: 'a' }, { timeoutMs: 100, ...options });
-  return { clock, server, opening, cleanups: () => [doneCount, server.cancelCount] };
+  const opening = openWatch(server.stream, clock, { key: 'a' }, { timeoutMs: 100, ...options });
+  return { clock, server, opening, cleanups: () => server.cancelCount };
 }
 
 it('stays open after its confirmation, and passes on responses and progress requests', async () => {
@@ -20,7 +19,7 @@ it('stays open after its confirmation, and passes on responses and progress requ
   const watch = await opening;
   await clock.advance(100);
   await watch.requestProgress();
-  expect([watch.watchId, watch.startedAtRevision, await watch.receive(), cleanups()]).toEqual([3, 5, RESPONSE, [0, 0]]);
+  expect([watch.watchId, watch.startedAtRevision, await watch.receive(), cleanups()]).toEqual([3, 5, RESPONSE, 0]);
   expect(server.sent).toEqual([{ create: { key: 'a', requireLeader: true } }, { progress: {} }]);
 });
 
@@ -32,7 +31,7 @@ it.each([
   const { clock, opening, cleanups } = setUp(responses);
   const opened = track(opening);
   await clock.advance(100);
-  expect([opened.outcome, cleanups()[0]]).toEqual([message, 1]);
+  expect([opened.outcome, cleanups() > 0]).toEqual([message, true]);
 });
 
 it.each([
@@ -43,7 +42,7 @@ it.each([
   const { opening, cleanups } = setUp([RESPONSE, response]);
   const watch = await opening;
   await expect(watch.receive()).rejects.toThrow(message);
-  expect([watch.compactRevision, cleanups()]).toEqual([compactRevision, [1, 1]]);
+  expect([watch.compactRevision, cleanups()]).toEqual([compactRevision, 1]);
 });
 
 it('ends quietly, and only once, when its signal aborts', async () => {
@@ -56,5 +55,5 @@ it('ends quietly, and only once, when its signal aborts', async () => {
   expect(waiting.outcome).toBeUndefined();
   watch.cancel();
   server.push(RESPONSE);
-  expect([await watch.receive(), cleanups()]).toEqual([undefined, [1, 1]]);
+  expect([await watch.receive(), cleanups()]).toEqual([undefined, 1]);
 });

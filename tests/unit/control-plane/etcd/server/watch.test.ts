@@ -125,6 +125,7 @@ describe('a watch', () => {
     cluster.simulation.partition(['etcd-1'], ['etcd-2', 'etcd-3']);
     await cluster.simulation.run(10_000);
     expect(requiring.error).toMatchObject({ code: 'Unavailable', message: 'etcdserver: no leader' });
+    await expect(cluster.settle(cluster.client(1).watch({ key: 'a' }, { requireLeader: true }))).rejects.toThrow('etcdserver: no leader');
     cluster.simulation.heal();
     await cluster.simulation.run(3_000);
     await cluster.settle(cluster.client(2).put({ key: 'a', value: '1' }));
