@@ -58,7 +58,9 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   const leftMs = Math.max(0, requestTimeoutMs(core.config, info) - Math.max(0, wallMs - receivedMs));
   const own: Core = { ...core, work, store: core.store.forRequest(work, trace), trace };
   const endsAsWrite =
-    leftMs > WRITE_TIMEOUT_MS && LIMITED_WRITES.includes(info.verb) && core.served.at(info.group, info.version, info.resource) !== undefined;
+    leftMs > WRITE_TIMEOUT_MS &&
+    LIMITED_WRITES.includes(info.verb) &&
+    core.served.at(info.group, info.version, info.resource) !== undefined;
   const onTimeout = (): Error => {
     abort();
     if (!endsAsWrite) return requestTimedOut();

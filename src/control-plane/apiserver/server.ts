@@ -108,7 +108,14 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
   const serverMetrics = createServerMetrics(metrics);
   const costs = new ServerCosts(options.capacity);
   const logging: Core['logging'] = { verbosity: options.checkpoint?.keep('verbosity', () => logging.verbosity) ?? config.verbosity };
-  const caches = createWatchCaches(etcd, clock, config.release, costs, (...line) => options.log(...line), options.checkpoint?.within(FOR_OUTAGES));
+  const caches = createWatchCaches(
+    etcd,
+    clock,
+    config.release,
+    costs,
+    (...line) => options.log(...line),
+    options.checkpoint?.within(FOR_OUTAGES),
+  );
   const store = createObjectStore(
     etcd,
     clock,

@@ -1,7 +1,7 @@
 /** The state of one kubectl run: its process, configuration, API client and discovery. */
 import { restClient, restConfigOf, statusErrorOf, type RawRequest, type RestClient, type RestConfig } from '#client';
 import { header, type HttpResponse, type Process, type Program } from '#host';
-import { parseJson, type KeyOrder, type StatusError, type KubeObject } from '#apimachinery';
+import { failure, parseJson, type KeyOrder, type StatusError, type KubeObject } from '#apimachinery';
 import { encodePercent, errorMessage } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
 import { createDiscovery, type Discovery } from './discovery.ts';
@@ -108,9 +108,13 @@ function warningText(value: string): string {
   return match ? match[1]!.replace(/\\(.)/g, '$1') : value;
 }
 
-/** Converts an error response to a StatusError. */
+/** Converts an error response to a StatusError. `request` is missing for a refused upgrade, whose plain text is kept as the message. */
 export async function errorOfResponse(response: HttpResponse, request?: Pick<RawRequest, 'method' | 'path'>): Promise<StatusError> {
-  return statusErrorOf(response.status, await response.text(), request?.method ?? '', request?.path ?? '');
+  const text = await response.text();
+  const error = statusErrorOf(response.status, text, request?.method ?? '', request?.path ?? '');
+  const isStatus = error.status.details?.causes?.[0]?.reason !== 'UnexpectedServerResponse';
+  if (request || isStatus || response.status === 404 || response.status === 503) return error;
+  return failure(response.status, 'InternalError', text.trim() || 'unknown');
 }
 
 /**
@@ -181,7 +185,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
         await session.err(`Warning: ${text}\n`);
       }
       if (response.status < 400) return response;
-      throw await errorOfResponse(response, request.isRaw ? undefined : raw);
+      throw await errorOfResponse(response, { method: raw.method, path: request.isRaw ? '' : raw.path });
     },
     async json<T>(request: ApiRequest) {
       const response = await session.send(request);

@@ -29,7 +29,14 @@ export interface WatchCaches {
   stop(): void;
 }
 
-export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, costs: ServerCosts, log: CacheLog, checkpoint?: Checkpoint): WatchCaches {
+export function createWatchCaches(
+  etcd: Etcd,
+  clock: Clock,
+  release: Release,
+  costs: ServerCosts,
+  log: CacheLog,
+  checkpoint?: Checkpoint,
+): WatchCaches {
   const caches = new Map<Kind, WatchCache>();
   const started = new Set<WatchCache>();
   const dropped = new WeakSet<Kind>();

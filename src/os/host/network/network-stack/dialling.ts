@@ -138,7 +138,19 @@ export function createDiallers(parts: StackParts): Diallers {
     const { userTimeoutMs, keepAlive } = dial.options;
     const { scope, local, relay } = dial;
     dial.settle(
-      connections.establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs, keepAlive, relay, path: dial.sent!.path }),
+      connections.establish({
+        id,
+        remoteId,
+        machine,
+        scope,
+        local,
+        peer,
+        namespace,
+        userTimeoutMs,
+        keepAlive,
+        relay,
+        path: dial.sent!.path,
+      }),
     );
   };
   const startOver = (dial: Dialling, refusedBy?: readonly Endpoint[]): void => {
