@@ -1,5 +1,5 @@
 /** VolumeBinding: only allows nodes that can reach a pod's volumes, and binds WaitForFirstConsumer claims once a node is chosen. */
-import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
+import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod, type StorageClass } from '#api';
 import { isControlledBy, objectKey } from '#apimachinery';
 import { classOf, reservedVolume, resources, SELECTED_NODE, volumeFor, wasBound } from '#client';
 import { matchesNodeSelectorTerm } from '#rules';
@@ -28,6 +28,16 @@ const isReachable = (volume: PersistentVolume | undefined, { node }: NodeInfo): 
   volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms.some(({ matchExpressions = [], matchFields = [] }) =>
     matchExpressions.length > 0 ? matchesNodeSelectorTerm({ matchExpressions }, node) : matchFields.length > 0,
   ) ?? true;
+
+/** Whether a class can provision a volume for a node. */
+function provisionsFor(storageClass: StorageClass | undefined, { node }: NodeInfo): boolean {
+  if (storageClass?.provisioner === 'kubernetes.io/no-provisioner') return false;
+  if (!storageClass?.allowedTopologies?.length) return true;
+  return storageClass.allowedTopologies.some(
+    ({ matchLabelExpressions: all = [] }) =>
+      all.length > 0 && all.every(({ key, values }) => values.some((value) => value === node.metadata.labels?.[key])),
+  );
+}
 
 /** The existing volume chosen for each claim, by claim name. */
 type Matches = Map<string, PersistentVolume>;
@@ -66,7 +76,14 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, wai
   const claimsOf = (pod: Pod): PersistentVolumeClaim[] =>
     claimNamesOf(pod).flatMap((name) => claims.get(`${pod.metadata.namespace ?? ''}/${name}`) ?? []);
   const isDelayed = ({ spec }: PersistentVolumeClaim): boolean =>
-    classes.get(spec?.storageClassName ?? '')?.volumeBindingMode === 'WaitForFirstConsumer';
+    !spec?.volumeName && classes.get(spec?.storageClassName ?? '')?.volumeBindingMode === 'WaitForFirstConsumer';
+  /** The nodes chosen for claims whose pods are being bound. The next pod is scheduled before the cache shows that choice. */
+  const assumed = new Map<string, string>();
+  const selectedNodeOf = (claim: PersistentVolumeClaim): string | undefined =>
+    claim.metadata.annotations?.[SELECTED_NODE] ?? assumed.get(objectKey(claim));
+  const forget = (_state: unknown, pod: Pod): void => {
+    for (const name of claimNamesOf(pod)) assumed.delete(`${pod.metadata.namespace ?? ''}/${name}`);
+  };
   return {
     name: 'VolumeBinding',
     interests,
@@ -89,9 +106,16 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, wai
       const matches = matchesOn(node, open, volumes.list());
       state.set(`VolumeBinding/${node.node.metadata.name}`, matches);
       const isServed = (claim: PersistentVolumeClaim): boolean =>
-        matches.has(claim.metadata.name) || classes.get(classOf(claim))?.provisioner !== 'kubernetes.io/no-provisioner';
+        [undefined, node.node.metadata.name].includes(selectedNodeOf(claim)) &&
+        (matches.has(claim.metadata.name) || provisionsFor(classes.get(classOf(claim)), node));
       return open.every(isServed) ? undefined : unresolvable("node(s) didn't find available persistent volumes to bind");
     },
+    reserve(_state, pod, nodeName) {
+      for (const claim of claimsOf(pod)) if (!isBound(claim)) assumed.set(objectKey(claim), nodeName);
+      return undefined;
+    },
+    unreserve: forget,
+    postBind: forget,
     async preBind(state, pod, nodeName) {
       const open = claimsOf(pod).filter((claim) => !isBound(claim));
       if (open.length === 0) return undefined;

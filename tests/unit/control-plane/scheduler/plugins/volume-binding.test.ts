@@ -50,6 +50,7 @@ describe('preFilter', () => {
     ['persistentvolumeclaim "c" bound to non-existent persistentvolume "pv"', [{ ...bound, status: { phase: 'Lost' } }]],
     [UNBOUND, [claim('immediate')]],
     [UNBOUND, [{ ...bound, metadata: claim('').metadata }]],
+    [UNBOUND, [{ ...claim('local'), spec: { storageClassName: 'local', volumeName: 'pv' } }]],
     [undefined, [claim('local')]],
     [undefined, [bound]],
   ])('reports %s for a named claim (%#)', (reason, claims) => {
