@@ -1,25 +1,33 @@
 /**
- * pod-garbage-collector-controller: deletes pods whose node no longer exists, terminating pods that were never scheduled, and the oldest
- * finished pods once there are more than --terminated-pod-gc-threshold.
+ * pod-garbage-collector-controller: deletes pods whose node no longer exists, terminating pods that were never scheduled or whose node is
+ * out of service, and the oldest finished pods once there are more than --terminated-pod-gc-threshold.
  */
 import type { Pod } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
 import { defineController, observedGenerationOf, resources, watchObjects } from '#client';
-import { isPodTerminal } from '#rules';
+import { isNodeReady, isOutOfService, isPodTerminal } from '#rules';
 import type { ManagerController } from './manager/settings.ts';
 
 const PERIOD_MS = 20_000;
 /** How long a node must be missing before its pods are deleted. */
 const QUARANTINE_MS = 40_000;
 
-/** A pod to delete. If there's a `message`, an unfinished pod is marked Failed first. */
+/** A pod to delete. An unfinished pod is marked Failed first, with a DisruptionTarget condition if there's a `message`. */
 export interface Removal {
   readonly pod: Pod;
   readonly message?: string;
 }
 
-/** Returns the pods to delete. `missingNodes` are the nodes that have been missing for at least QUARANTINE_MS. */
-export function planRemovals(pods: readonly Pod[], missingNodes: ReadonlySet<string>, threshold: number): Removal[] {
+/**
+ * Returns the pods to delete. `missingNodes` are the nodes that have been missing for at least QUARANTINE_MS, and `offNodes` those that are
+ * out of service and not ready.
+ */
+export function planRemovals(
+  pods: readonly Pod[],
+  missingNodes: ReadonlySet<string>,
+  offNodes: ReadonlySet<string>,
+  threshold: number,
+): Removal[] {
   const removals: Removal[] = [];
   const ended = pods.filter(isPodTerminal);
   if (threshold > 0 && ended.length > threshold) {
@@ -29,7 +37,7 @@ export function planRemovals(pods: readonly Pod[], missingNodes: ReadonlySet<str
   for (const pod of pods) {
     const nodeName = pod.spec?.nodeName;
     if (nodeName && missingNodes.has(nodeName)) removals.push({ pod, message: 'PodGC: node no longer exists' });
-    else if (!nodeName && pod.metadata.deletionTimestamp) removals.push({ pod });
+    else if ((!nodeName || offNodes.has(nodeName)) && pod.metadata.deletionTimestamp) removals.push({ pod });
   }
   return removals;
 }
@@ -52,7 +60,7 @@ export const podGarbageCollector: ManagerController = defineController({
     const remove = async ({ pod, message }: Removal): Promise<void> => {
       const { name, namespace, uid } = pod.metadata;
       try {
-        if (message && !isPodTerminal(pod)) {
+        if (!isPodTerminal(pod)) {
           const observed = observedGenerationOf(settings.release, pod);
           const condition = { type: 'DisruptionTarget', ...observed, status: 'True', reason: 'DeletionByPodGC', message };
           await client.patch(
@@ -60,7 +68,7 @@ export const podGarbageCollector: ManagerController = defineController({
             name,
             namespace,
             'strategic',
-            { status: { phase: 'Failed', conditions: [condition] } },
+            { status: { phase: 'Failed', ...(message && { conditions: [condition] }) } },
             { subresource: 'status' },
           );
         }
@@ -89,7 +97,13 @@ export const podGarbageCollector: ManagerController = defineController({
           );
           if (exists) missing.delete(name);
         }
-        const removals = planRemovals(pods.lister.list(), missing, settings.terminatedPodThreshold);
+        const off = nodes.lister.list().filter((node) => isOutOfService(node) && !isNodeReady(node));
+        const removals = planRemovals(
+          pods.lister.list(),
+          missing,
+          new Set(off.map(({ metadata }) => metadata.name)),
+          settings.terminatedPodThreshold,
+        );
         const seen = new Set<string>();
         for (const removal of removals) {
           if (seen.has(objectKey(removal.pod))) continue;

@@ -12,7 +12,7 @@ describe('garbage', () => {
       pod('d', { nodeName: 'here' }, { phase: 'Failed' }, { creationTimestamp: '1' }),
       pod('e', { nodeName: 'here' }, { phase: 'Succeeded' }, { creationTimestamp: '2' }),
     ];
-    expect(planRemovals(pods, new Set(['gone']), 1).map(({ pod: { metadata }, message }) => [metadata.name, message])).toEqual([
+    expect(planRemovals(pods, new Set(['gone']), new Set(), 1).map(({ pod: { metadata }, message }) => [metadata.name, message])).toEqual([
       ['d', undefined],
       ['a', 'PodGC: node no longer exists'],
       ['c', undefined],
@@ -40,6 +40,17 @@ describe('the controller', () => {
     const bench = await run(podGarbageCollector, [orphan(phase)]);
     await bench.clock.advance(40_000);
     expect(bench.writes).toEqual(['delete pods default/web']);
+  });
+
+  it.each([
+    ['Unknown', 'node.kubernetes.io/out-of-service', ['patch pods/status default/going', 'delete pods default/going']],
+    ['True', 'node.kubernetes.io/out-of-service', []],
+    ['Unknown', 'node.kubernetes.io/unreachable', []],
+  ])('on a node with Ready=%s and the taint %s writes %j', async (status, key, writes) => {
+    const tainted = { ...node, spec: { taints: [{ key, effect: 'NoExecute' }] }, status: { conditions: [{ type: 'Ready', status }] } };
+    const going = pod('going', { nodeName: 'a' }, { phase: 'Running' }, { deletionTimestamp: 'now' });
+    const bench = await run(podGarbageCollector, [tainted, going, orphan('Running')]);
+    expect(bench.writes).toEqual(writes);
   });
 
   it('restarts the wait when a node comes back', async () => {
@@ -78,8 +89,13 @@ describe('the controller', () => {
     ['NotFound', DROPPED],
     ['Forbidden', LOGGED],
   ] as const)('a delete that fails with %s is %s', async (reason, expected) => {
-    expect(await reactionTo(reason, 'delete', podGarbageCollector, new Bench([pod('web', {}, {}, { deletionTimestamp: 'now' })]))).toBe(
-      expected,
-    );
+    expect(
+      await reactionTo(
+        reason,
+        'delete',
+        podGarbageCollector,
+        new Bench([pod('web', {}, { phase: 'Failed' }, { deletionTimestamp: 'now' })]),
+      ),
+    ).toBe(expected);
   });
 });
