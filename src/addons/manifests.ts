@@ -1,5 +1,6 @@
 /** The manifests of the add-ons that come with the lab. Only the workstation has them on disk. */
 import dashboardManifest from './dashboard/manifest.yaml?raw';
+import disksManifest from './disks/manifest.yaml?raw';
 import gatewayCrds from './gateway/crds.yaml?raw';
 import gatewayManifest from './gateway/manifest.yaml?raw';
 import ingressManifest from './ingress/manifest.yaml?raw';
@@ -17,4 +18,5 @@ export const addonManifests: Readonly<Record<string, string>> = {
   logging: loggingManifest,
   dashboard: dashboardManifest,
   storage: storageManifest,
+  disks: disksManifest,
 };

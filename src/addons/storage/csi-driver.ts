@@ -1,6 +1,6 @@
 /**
  * A CSI driver modeled on csi-driver-nfs, which stores volumes on a file server. `--role` selects the node plugin or one of the usual
- * sidecars.
+ * sidecars. With `--disks`, each volume behaves as a block disk instead: see attacher.ts and disks.ts.
  * Start with provisioner.ts, which creates volumes. file-server.ts stores them.
  */
 import {
@@ -15,16 +15,19 @@ import {
 import { mountNfs, RpcError, serveRpc, type Process, type Program } from '#host';
 import { clientOf } from '../base/server.ts';
 import { runDaemon } from '../base/daemon.ts';
+import { attacher } from './attacher.ts';
 import { provisioner } from './provisioner.ts';
 import { resizer } from './resizer.ts';
-import { driverOf } from './shares.ts';
+import { driverOf, type Driver } from './shares.ts';
 import { snapshotter } from './snapshotter.ts';
 
 async function serveNode(process: Process, name: string, port: number): Promise<void> {
   const { files, network, kernel } = process;
   const telemetry = klogTelemetry(process);
   const unary = {
-    async NodePublishVolume({ targetPath: target, readOnly, volumeContext: { server, share } }: NodePublishRequest): Promise<void> {
+    async NodePublishVolume({ targetPath: target, readOnly, volumeContext, publishContext }: NodePublishRequest): Promise<void> {
+      const { server } = volumeContext;
+      const share = publishContext?.['devicePath'] ?? volumeContext['share'];
       if (!server || !share) throw new RpcError('InvalidArgument', `${server ? 'share' : 'server'} is a required parameter`);
       telemetry.log('info', `NodePublishVolume: source(${server}:${share}) targetPath(${target})`);
       await mountNfs(process, { server, share, target, readOnly }).catch((error: unknown) => {
@@ -47,9 +50,10 @@ async function serveNode(process: Process, name: string, port: number): Promise<
   if (files.stat(socket)) files.remove(socket);
 }
 
-async function runSidecar(process: Process, name: string, role: string | undefined): Promise<void> {
-  const controller = [provisioner, resizer, snapshotter].find((each) => each.name === `external-${role}`);
-  if (!controller) throw new Error('--role must be node, provisioner, resizer or snapshotter');
+async function runSidecar(process: Process, driver: Driver, role: string | undefined): Promise<void> {
+  const { name } = driver;
+  const controller = [provisioner, attacher, resizer, snapshotter].find((each) => each.name === `external-${role}`);
+  if (!controller) throw new Error('--role must be node, provisioner, attacher, resizer or snapshotter');
   const { clock, random, crypto, files } = process;
   const parts = { client: clientOf(process), clock, random, telemetry: klogTelemetry(process) };
   const informers = informerFactory(parts);
@@ -67,15 +71,16 @@ async function runSidecar(process: Process, name: string, role: string | undefin
     events,
     signal,
     load: process.load,
-    settings: driverOf(process, name),
+    settings: driver,
   });
   informers.start(signal);
   await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
 }
 
 export const csiDriver: Program = (process) =>
-  runDaemon(process, { string: 'drivername role', int: 'port' }, (_process, flags) => {
+  runDaemon(process, { string: 'drivername role', int: 'port', bool: 'disks' }, (_process, flags) => {
     const [name, role] = [flags.get('drivername'), flags.get('role')];
     if (!name) throw new Error('--drivername is required');
-    return role === 'node' ? serveNode(process, name, flags.number('port', 29_653)) : runSidecar(process, name, role);
+    if (role === 'node') return serveNode(process, name, flags.number('port', 29_653));
+    return runSidecar(process, driverOf(process, name, flags.on('disks', false)), role);
   });

@@ -32,14 +32,18 @@ interface State {
   readonly quotas: Record<string, number>;
   /** The sequence number of the last write batch from each client. The most recently active client is last. */
   batches: [string, number][];
+  /** The share behind each attached disk's device name. A server that has never attached a disk doesn't store it. */
+  devices?: Record<string, string>;
 }
 
-/** The request for `Provide`, which creates a share or sets its quota. `Remove` uses only `share`. */
+/** The request for `Provide`, which creates a share or sets its quota. `Remove` and `Detach` use only `share`. */
 export interface ShareRequest {
   readonly share: string;
   readonly quotaBytes?: number;
   /** The share to copy a new share's contents from. */
   readonly from?: string | undefined;
+  /** For `Attach`, the name under which the share can then be mounted. */
+  readonly devicePath?: string;
 }
 
 /** Normalizes a share's name, which may be relative to the export's root, as in NFS 4, or start with `/exports`. */
@@ -65,7 +69,7 @@ class FileServer {
 
   async exchange(request: NfsRequest): Promise<NfsReply> {
     const { batch } = request;
-    const root = pathOf(request.share);
+    const root = this.#rootOf(request.share);
     const files = this.#open(root);
     const { batches, quotas } = this.#state;
     const isShown = (path: string): boolean => cleanPath(`${root}/${path}`) !== STATE;
@@ -87,7 +91,7 @@ class FileServer {
 
   /** A long poll. Resolves to true as soon as the share has changes, or to false after a timeout. */
   async wait(request: NfsRequest, signal: AbortSignal): Promise<boolean> {
-    const root = pathOf(request.share);
+    const root = this.#rootOf(request.share);
     this.#open(root);
     if (this.#changesFor(request)?.length !== 0) return true;
     return new Promise((resolve) => {
@@ -125,6 +129,27 @@ class FileServer {
     return this.#save();
   }
 
+  /** Gives a share a device name, which replaces its earlier one. */
+  attach({ share, devicePath }: ShareRequest): Promise<void> {
+    const root = pathOf(share);
+    if (!devicePath) throw new RpcError('InvalidArgument', 'devicePath is a required parameter');
+    this.#open(root);
+    const others = Object.entries(this.#state.devices ?? {}).filter(([, attached]) => attached !== root);
+    this.#state.devices = Object.fromEntries([...others, [pathOf(devicePath), root]]);
+    klogTelemetry(this.process).log('info', `Attached ${root} as ${devicePath}`);
+    return this.#save();
+  }
+
+  detach({ share }: ShareRequest): Promise<void> {
+    delete this.#state.devices?.[pathOf(share)];
+    klogTelemetry(this.process).log('info', `Detached ${share}`);
+    return this.#save();
+  }
+
+  #rootOf(share: string): string {
+    return this.#state.devices?.[pathOf(share)] ?? pathOf(share);
+  }
+
   #open(root: string): Files {
     if (this.#files.stat(root, { follow: false })?.kind !== 'directory')
       throw new RpcError('NotFound', `${root}: no such file or directory`);
@@ -149,7 +174,7 @@ class FileServer {
   /** Returns the share's changed paths, or undefined if the history doesn't go back far enough. */
   #changesFor({ share, since }: NfsRequest): string[] | undefined {
     if (since?.epoch !== this.#epoch || since.count < this.#oldest) return undefined;
-    const root = pathOf(share);
+    const root = this.#rootOf(share);
     return [...this.#changed]
       .filter(([path, count]) => count > since.count && isWithin(path, root))
       .map(([path]) => cleanPath(path.slice(root.length)))
@@ -166,6 +191,8 @@ export const fileServer: Program = serverProgram({}, async (process) => {
         Wait: (request: NfsRequest, { signal }) => server.wait(request, signal),
         Provide: (request: ShareRequest) => server.provide(request),
         Remove: (request: ShareRequest) => server.remove(request),
+        Attach: (request: ShareRequest) => server.attach(request),
+        Detach: (request: ShareRequest) => server.detach(request),
       },
     }),
   );

@@ -2,7 +2,7 @@
  * external-provisioner creates a share and a PersistentVolume for each of the driver's claims. With the Delete policy, it removes both
  * after release.
  */
-import type { PersistentVolumeClaim, StorageClass } from '#api';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '#api';
 import { isAlreadyExists, objectKey } from '#apimachinery';
 import {
   classOf,
@@ -16,6 +16,7 @@ import {
   type ControllerContext,
 } from '#client';
 import { cleanPath } from '#host';
+import { placeDisk } from './disks.ts';
 import { SIDECAR_BACK_OFF, type Driver } from './shares.ts';
 import { snapshotOrigin } from './snapshotter.ts';
 
@@ -60,13 +61,14 @@ async function provision(context: Context, claim: PersistentVolumeClaim, storage
     if (claim.spec?.selector) throw new Error('claim Selector is not supported');
     if (claim.spec?.volumeMode === 'Block')
       throw new Error('rpc error: code = InvalidArgument desc = block volume capability not supported');
+    const placement = driver.hasDisks ? await placeDisk(context, claim, storageClass) : {};
     await driver.call(server, 'Provide', {
       share,
       quotaBytes: storageBytes(claim.spec?.resources?.requests),
       from: await sourceOf(context, claim),
     });
     const csi = { driver: driver.name, volumeHandle: `${server}#${share}`, volumeAttributes: { server, share } };
-    await client.create(resources.persistentvolumes, provisionedVolume(claim, storageClass, { csi }));
+    await client.create(resources.persistentvolumes, provisionedVolume(claim, storageClass, { csi, ...placement }));
   } catch (error) {
     if (isAlreadyExists(error)) return;
     events.event(
@@ -78,6 +80,14 @@ async function provision(context: Context, claim: PersistentVolumeClaim, storage
     throw error;
   }
   events.event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
+}
+
+async function removeShare({ client, settings: driver }: Context, { metadata: { name }, spec }: PersistentVolume): Promise<void> {
+  const attachments = driver.hasDisks ? (await client.list(resources.volumeattachments)).items : [];
+  const attachment = attachments.find((each) => each.spec.source.persistentVolumeName === name);
+  if (attachment) throw new Error(`persistentvolume ${name} is still attached to node ${attachment.spec.nodeName}`);
+  const { server, share = '/' } = spec?.csi?.volumeAttributes ?? {};
+  await driver.call(server, 'Remove', { share });
 }
 
 /** The provisioner's controller. A queue key with a slash names a claim, and one without names a PersistentVolume. */
@@ -92,8 +102,7 @@ export const provisioner: Controller<Driver> = {
       const volume = volumes.lister.get(name);
       if (volume?.metadata.annotations?.[PROVISIONED_BY] !== driver.name || volume.metadata.deletionTimestamp) return;
       if (volume.status?.phase !== 'Released' || volume.spec?.persistentVolumeReclaimPolicy !== 'Delete') return;
-      const { server, share = '/' } = volume.spec.csi?.volumeAttributes ?? {};
-      await driver.call(server, 'Remove', { share }).catch((error: unknown) => {
+      await removeShare(context, volume).catch((error: unknown) => {
         events.event(volume, 'Warning', 'VolumeFailedDelete', (error as Error).message);
         throw error;
       });

@@ -4,12 +4,15 @@ import type { ShareRequest } from './file-server.ts';
 
 export interface Driver {
   readonly name: string;
+  /** Whether its volumes are block disks, which are attached to one node at a time. */
+  readonly hasDisks: boolean;
   /** Calls a method on the file server. Rejects with a gRPC-style error message. */
-  call(server: string | undefined, method: 'Provide' | 'Remove', request: ShareRequest): Promise<void>;
+  call(server: string | undefined, method: 'Provide' | 'Remove' | 'Attach' | 'Detach', request: ShareRequest): Promise<void>;
 }
 
-export const driverOf = (process: Process, name: string): Driver => ({
+export const driverOf = (process: Process, name: string, hasDisks: boolean): Driver => ({
   name,
+  hasDisks,
   async call(server, method, request) {
     try {
       if (!server) throw new RpcError('InvalidArgument', 'server is a required parameter');

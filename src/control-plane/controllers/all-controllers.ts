@@ -1,4 +1,5 @@
 /** The list of all controllers, in teaching order. */
+import { attachDetachController } from './attach-detach.ts';
 import { bootstrapSigner } from './bootstrap-signer.ts';
 import { certificateApproving } from './certificatesigningrequest-approving.ts';
 import { certificateCleaner } from './certificatesigningrequest-cleaner.ts';
@@ -63,6 +64,7 @@ export const controllers: readonly ManagerController[] = Object.freeze([
   endpointSliceController,
   endpointSliceMirroringController,
   persistentVolumeBinder,
+  attachDetachController,
   claimProtection,
   volumeProtection,
   attributesClassProtection,

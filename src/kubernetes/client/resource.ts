@@ -5,6 +5,7 @@ import type {
   ConfigMap,
   ControllerRevision,
   CronJob,
+  CSIDriver,
   CSINode,
   DaemonSet,
   Deployment,
@@ -34,6 +35,7 @@ import type {
   ServiceAccount,
   StatefulSet,
   StorageClass,
+  VolumeAttachment,
   VolumeAttributesClass,
 } from '#api';
 import type { KubeObject } from '#apimachinery';
@@ -85,6 +87,8 @@ export const resources = Object.freeze({
   jobs: namespaced<Job>('batch/v1', 'Job', 'jobs'),
   persistentvolumeclaims: namespaced<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),
   persistentvolumes: clusterScoped<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes'),
+  csidrivers: clusterScoped<CSIDriver>('storage.k8s.io/v1', 'CSIDriver', 'csidrivers'),
+  volumeattachments: clusterScoped<VolumeAttachment>('storage.k8s.io/v1', 'VolumeAttachment', 'volumeattachments'),
   csinodes: clusterScoped<CSINode>('storage.k8s.io/v1', 'CSINode', 'csinodes'),
   storageclasses: clusterScoped<StorageClass>('storage.k8s.io/v1', 'StorageClass', 'storageclasses'),
   horizontalpodautoscalers: namespaced<HorizontalPodAutoscaler>('autoscaling/v2', 'HorizontalPodAutoscaler', 'horizontalpodautoscalers'),

@@ -6,7 +6,7 @@ import type { ClusterSpec } from '#spec';
 export type Known<Given extends string, Names extends string> =
   Record<never, never> extends Record<Given, true> ? Given : Given extends Names ? Given : Names;
 
-export type AddonName = 'metrics-server' | 'monitoring' | 'ingress' | 'gateway' | 'logging' | 'dashboard' | 'storage';
+export type AddonName = 'metrics-server' | 'monitoring' | 'ingress' | 'gateway' | 'logging' | 'dashboard' | 'storage' | 'disks';
 
 export type FaultName =
   | 'power-off'

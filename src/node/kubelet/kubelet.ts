@@ -191,7 +191,7 @@ async function runtimeErrorOf({ clock }: Process, node: NodeReporter): Promise<R
 async function run(process: Process, settings: KubeletSettings, imageHooks: ImageHooks): Promise<number> {
   const context = createContext(process, settings, imageHooks);
   const terminated = new Promise<number>((resolve) => process.onSignal('TERM', () => resolve(0)));
-  const volumes = createVolumes(context);
+  const volumes = createVolumes(context, () => workers.wakeAll());
   const probes = createProbes(context, context.recorder, (uid) => workers.noteProbe(uid));
   const statuses = createStatusManager({ context, apiPod: (uid) => sources.apiPod(uid) });
   const report = reporter({ context, probes, statuses });
@@ -203,7 +203,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
     evict: (pod, rejection) => workers.evict(pod.metadata.uid!, rejection),
     onChange: () => node.reportNow(),
   });
-  const node: NodeReporter = createNodeReporter(context, () => workers.wakeAll(), eviction.conditions);
+  const node: NodeReporter = createNodeReporter(context, () => workers.wakeAll(), eviction.conditions, volumes.inUse);
   const facts = nodeFactsOf(context);
   const sync = createPodSync({
     context,
@@ -225,6 +225,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
     context,
     sync,
     report,
+    onFinished: (uid) => volumes.releaseDisks(uid),
     onTerminating: (uid) => probes.hold(uid),
     async onTerminated(record, runtime) {
       const { pod } = record;

@@ -49,10 +49,15 @@ const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
 ];
 
 /**
- * Creates the node reporter. `onNetworkReady` is called when the pod network becomes ready, and `pressures` returns the active pressure
- * conditions.
+ * Creates the node reporter. `onNetworkReady` is called when the pod network becomes ready, `pressures` returns the active pressure
+ * conditions, and `volumesInUse` the disks that pods need.
  */
-export function createNodeReporter(context: KubeletContext, onNetworkReady: () => void, pressures: () => readonly string[]): NodeReporter {
+export function createNodeReporter(
+  context: KubeletContext,
+  onNetworkReady: () => void,
+  pressures: () => readonly string[],
+  volumesInUse: () => string[],
+): NodeReporter {
   const { process, settings, cri, heartbeatClient: client, recorder } = context;
   const { clock, telemetry } = process;
   const facts = process.kernel!.facts;
@@ -150,7 +155,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
   };
   const reportIfNeeded = async (known: Node, observation: NodeObservation): Promise<void> => {
     uid = known.metadata.uid;
-    const status = nodeStatusOf(facts, settings, observation, known.status);
+    const status = nodeStatusOf(facts, settings, observation, known.status, volumesInUse());
     const isDue = clock.monotonicMs() - lastReportMs >= settings.nodeStatusReportFrequencyMs;
     if (!isDue && !differsBeyondHeartbeat(known.status, status)) return;
     const updated = await client!.updateStatus(resources.nodes, { ...known, status }, HEARTBEAT_LIMITS);

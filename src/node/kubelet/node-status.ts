@@ -75,6 +75,7 @@ export function nodeStatusOf(
   settings: KubeletSettings,
   observation: NodeObservation,
   previous: NodeStatus | undefined,
+  volumesInUse: string[] = [],
 ): NodeStatus {
   const own = {
     cpu: String(facts.cpus),
@@ -99,6 +100,7 @@ export function nodeStatusOf(
     .map((image) => ({ names: [...image.repoDigests, ...image.repoTags], sizeBytes: image.sizeBytes }));
   return {
     ...(previous?.volumesAttached && { volumesAttached: previous.volumesAttached }),
+    ...(volumesInUse.length > 0 && { volumesInUse }),
     addresses: [
       { address: settings.nodeIp, type: 'InternalIP' },
       { address: settings.nodeName, type: 'Hostname' },
@@ -175,6 +177,7 @@ export function differsBeyondHeartbeat(a: NodeStatus | undefined, b: NodeStatus)
         .sort(),
       status?.addresses?.map(({ type, address }) => `${type} ${address}`),
       status?.images?.map((image) => (image.names ?? []).join()),
+      status?.volumesInUse ?? [],
     ]);
   if (!isSameAmounts(a?.capacity, b.capacity) || !isSameAmounts(a?.allocatable, b.allocatable)) return true;
   return withoutHeartbeat(a) !== withoutHeartbeat(b);

@@ -207,9 +207,10 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     const before = record.mountBackOff;
     if (before && now < before.untilMs) return before.untilMs - now;
     try {
-      await volumes.setUp(record.pod, facts);
+      const isSetUp = await volumes.setUp(record.pod, facts);
       record.mountBackOff = undefined;
-      return undefined;
+      // Waiting for a disk isn't an error, and its attachment triggers the next sync.
+      return isSetUp ? undefined : settings.syncFrequencyMs;
     } catch (error) {
       if (!(error instanceof MountError)) throw error;
       recorder.event(record.pod, 'Warning', 'FailedMount', error.message);

@@ -18,6 +18,8 @@ export interface PodWorkersOptions {
   readonly context: KubeletContext;
   readonly sync: PodSync;
   readonly report: (record: PodRecord, runtime: RuntimePod | undefined) => void;
+  /** Called after the containers of a pod that has succeeded or failed have stopped. */
+  readonly onFinished: (uid: string) => void;
   /** Called before a terminating pod's containers are stopped. */
   readonly onTerminating: (uid: string) => void;
   /**
@@ -107,6 +109,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     if (runtime && runtime.sandboxes.some((sandbox) => sandbox.state === 'SANDBOX_READY'))
       await killPod(context, worker.record, runtime, 0);
     options.report(worker.record, await context.cri.pod(uid));
+    options.onFinished(uid);
   };
 
   const work = async (uid: string, worker: Worker): Promise<void> => {

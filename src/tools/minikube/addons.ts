@@ -75,6 +75,7 @@ async function disable(invocation: Invocation): Promise<void> {
   const addon = resolveAddon(invocation, name);
   if (addon === PROVISIONER) throw new MinikubeError(`${name} is built into the lab. Disable ${DEFAULT_CLASS} to do without it.`);
   if (addon === 'storage') await confirm(invocation, 'This deletes the data in all volumes of the StorageClass "shared".');
+  if (addon === 'disks') await confirm(invocation, 'This deletes the data on all block disks.');
   const isClass = addon === DEFAULT_CLASS;
   await invocation.print(`* Running kubectl delete ${isClass ? 'storageclass standard' : `-f ${shownManifest(invocation, addon)}`} ...`);
   const target = isClass ? ['storageclass', 'standard'] : ['-f', manifestOf(invocation, addon)];

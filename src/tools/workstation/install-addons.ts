@@ -7,6 +7,8 @@ import { awaitClusterReady, type Expected } from './readiness.ts';
 
 /** The folder with the unedited add-on manifests. It lets the workstation tell a learner's edit from an outdated version. */
 export const ORIGINALS = '/usr/share/addons';
+/** A workstation that an earlier version stored lacks this file, and gets the manifests although it resumes instead of booting. */
+export const NEWEST_ADDON = `${ORIGINALS}/disks.yaml`;
 
 /** The folder with a marker file for each installed add-on, so that an add-on that the learner removes isn't installed again. */
 const MARKER_DIRECTORY = '/var/lib/cloud/instance';

@@ -9,7 +9,7 @@ import type { provideAddonFiles } from './addon-files.ts';
 import { WorkstationCourse } from './course/course.ts';
 import { reportLocalhost } from './course/localhost-status.ts';
 import { serveFiles } from './files/operations.ts';
-import { startAddons, withStorageClass } from './install-addons.ts';
+import { NEWEST_ADDON, startAddons, withStorageClass } from './install-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { createFetches, createRequestClients } from './requests.ts';
 import type { provideSamples } from './samples.ts';
@@ -181,9 +181,10 @@ export async function createWorkstation(
   const { home } = account;
   if (!files.stat(home)) files.makeDirectory(home, { recursive: true });
   syncHomeOnChange(init, account);
-  if (!init.checkpoint.isResumed) {
+  const { isResumed } = init.checkpoint;
+  if (!isResumed || !files.stat(NEWEST_ADDON)) {
     const loaded = await machine.loadModule(homeFiles);
-    if (account.hasSamples) loaded.provideSamples(files, home);
+    if (account.hasSamples && !isResumed) loaded.provideSamples(files, home);
     loaded.provideAddonFiles(files, account.hasSamples ? home : undefined, withStorageClass(loaded.addonManifests, storageClass));
   }
   const clients = createRequestClients(init, `${home}/.kube/config`);

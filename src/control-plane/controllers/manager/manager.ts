@@ -27,6 +27,8 @@ import { AccountToken, existingAccounts } from './account-token.ts';
 /** Reads the controllers' settings from the flags. Throws if the root CA file is missing. */
 function settingsOf(flags: Flags, process: Process, { release, client }: LeadingContext): ControllerSettings {
   const rootCaFile = flags.get('root-ca-file');
+  const attachmentCheckPeriodMs = flags.durationMs('attach-detach-reconcile-sync-period', 60_000);
+  const checksAttachments = !flags.on('disable-attach-detach-reconcile-sync', false) && attachmentCheckPeriodMs >= 1_000;
   return {
     release,
     clusterName: flags.get('cluster-name') ?? 'kubernetes',
@@ -43,6 +45,8 @@ function settingsOf(flags: Flags, process: Process, { release, client }: Leading
     largeClusterSizeThreshold: flags.number('large-cluster-size-threshold', 50),
     unhealthyZoneThreshold: flags.number('unhealthy-zone-threshold', 0.55),
     terminatedPodThreshold: flags.number('terminated-pod-gc-threshold', 12_500),
+    forcesDetach: !flags.on('disable-force-detach-on-timeout', false),
+    attachmentCheckPeriodMs: checksAttachments ? attachmentCheckPeriodMs : undefined,
     clusterSigningCertFile: flags.get('cluster-signing-cert-file') ?? '',
     clusterSigningKeyFile: flags.get('cluster-signing-key-file') ?? '',
     clusterSigningDurationMs: flags.durationMs('cluster-signing-duration') || undefined,
@@ -52,6 +56,7 @@ function settingsOf(flags: Flags, process: Process, { release, client }: Leading
 
 /** The names controllers had before 1.28, which `--controllers` still takes (kubeadm writes two of them). */
 const OLD_NAMES: Readonly<Record<string, string>> = {
+  attachdetach: 'persistentvolume-attach-detach-controller',
   bootstrapsigner: 'bootstrap-signer-controller',
   cronjob: 'cronjob-controller',
   'clusterrole-aggregation': 'clusterrole-aggregation-controller',

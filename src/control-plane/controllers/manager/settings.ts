@@ -20,6 +20,10 @@ export interface ControllerSettings {
   readonly largeClusterSizeThreshold: number;
   readonly unhealthyZoneThreshold: number;
   readonly terminatedPodThreshold: number;
+  /** Whether a disk is detached from a node that isn't ready and hasn't unmounted it in six minutes. */
+  readonly forcesDetach: boolean;
+  /** How often attached disks are checked against their VolumeAttachments, or undefined if they never are. */
+  readonly attachmentCheckPeriodMs: number | undefined;
   /** The paths in `--cluster-signing-cert-file` and `--cluster-signing-key-file`, or '' if they aren't set. */
   readonly clusterSigningCertFile: string;
   readonly clusterSigningKeyFile: string;

@@ -1,6 +1,6 @@
 /**
- * The kubelet's side of CSI: it tracks the drivers registered on this node, and calls them to mount and expand volumes. Attaching and
- * staging aren't simulated.
+ * The kubelet's side of CSI: it tracks the drivers registered on this node, and calls them to mount and expand volumes. Staging isn't
+ * simulated.
  */
 import type { CSIDriver, PersistentVolume, Pod } from '#api';
 import { isNotFound } from '#apimachinery';
@@ -63,7 +63,7 @@ export async function callDriver(
 /** Returns the spec of the driver's CSIDriver object, which is optional. */
 export async function driverSpec({ client }: KubeletContext, driver: string): Promise<CSIDriver['spec'] | undefined> {
   try {
-    return (await client?.json<CSIDriver>({ method: 'GET', path: `/apis/storage.k8s.io/v1/csidrivers/${driver}` }))?.spec;
+    return (await client?.get(resources.csidrivers, driver))?.spec;
   } catch (error) {
     if (isNotFound(error)) return undefined;
     throw error;

@@ -3,12 +3,13 @@
  * when the pod is removed. Start with `setUpOne` in `createVolumes`, which handles each volume type.
  */
 import { volumeClaimName, type PersistentVolume, type Pod, type Volume } from '#api';
-import { PROVISIONED_BY } from '#client';
+import { attachedVolumeName, needsAttachment, PROVISIONED_BY, type NodePublishRequest } from '#client';
 import { isWithin, mountNfs, type Files } from '#host';
 import { errorMessage } from '#stdlib';
 import { podDirectory, type KubeletContext } from '../context.ts';
 import type { NodeFacts } from '../field-values.ts';
 import { writeProjection } from './atomic-writer.ts';
+import { Attachments } from './attachments.ts';
 import { callDriver, driverSpec, expandOnNode, reportDrivers, whyUnregistered } from './csi.ts';
 import { applyFsGroup, setGroupOwnership } from './ownership.ts';
 import { volumeContent, type VolumeContent } from './volume-files.ts';
@@ -17,12 +18,19 @@ import { volumeContent, type VolumeContent } from './volume-files.ts';
 export class MountError extends Error {}
 
 export interface Volumes {
-  /** Sets up a pod's missing volumes, and updates the files of its ConfigMap, Secret and similar volumes. Rejects with MountError. */
-  setUp(pod: Pod, facts: NodeFacts): Promise<void>;
+  /**
+   * Sets up a pod's missing volumes, and updates the files of its ConfigMap, Secret and similar volumes. Resolves to false while a disk
+   * isn't attached. Rejects with MountError.
+   */
+  setUp(pod: Pod, facts: NodeFacts): Promise<boolean>;
   /** Returns a volume's path on the machine. Throws MountError for a volume type that the lab doesn't support. */
   pathOf(pod: Pod, name: string): string;
   /** Returns the supplemental group IDs from the `pv.beta.kubernetes.io/gid` annotations of the pod's PersistentVolumes. */
   groupsOf(pod: Pod): number[];
+  /** The node's `volumesInUse`. */
+  inUse(): string[];
+  /** Unmounts a finished pod's disks, so that they can move while the pod still exists. */
+  releaseDisks(uid: string): void;
   tearDown(uid: string): void;
 }
 
@@ -47,7 +55,7 @@ interface MountedClaim {
 const claimKey = (pod: Pod, { name }: Volume): string => `${pod.metadata.uid ?? ''}/${name}`;
 
 /** An NFS or CSI volume. `name` is the volume's name in the pod if it's inline, and otherwise the PersistentVolume's name. */
-type NetworkVolume = Pick<Volume, 'name' | 'nfs' | 'csi'>;
+type NetworkVolume = Pick<Volume, 'name' | 'nfs' | 'csi'> & Pick<NodePublishRequest, 'publishContext'>;
 
 const mountPointOf = (pod: Pod, { name, nfs }: NetworkVolume): string =>
   `${podDirectory(pod.metadata.uid!)}/volumes/kubernetes.io~${nfs ? `nfs/${name}` : `csi/${name}/mount`}`;
@@ -63,7 +71,7 @@ async function mountOverNetwork(
   mode: 'Persistent' | 'Ephemeral',
 ): Promise<string> {
   const { process } = context;
-  const { name, nfs, csi } = volume;
+  const { name, nfs, csi, publishContext } = volume;
   const target = mountPointOf(pod, volume);
   if (process.kernel?.mounts.has(target)) return target;
   const readOnly = (nfs ?? csi)?.readOnly === true;
@@ -85,6 +93,7 @@ async function mountOverNetwork(
       targetPath: target,
       readOnly,
       volumeContext: { ...csi.volumeAttributes },
+      publishContext,
     });
     if (fsGroupPolicy === 'File' && !readOnly) applyFsGroup(process.files, process.files.readLink(target), pod);
     return target;
@@ -125,7 +134,30 @@ function checkHostPath(files: Files, volume: Volume): void {
   else if (type === 'File' && stat?.kind !== 'file') fail(`${path} is not a file`);
 }
 
-async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Promise<MountedClaim> {
+/** Mounts a PersistentVolume that is on the network. Resolves to its mount point, or to undefined while it's a disk that isn't attached. */
+async function mountBound(
+  context: KubeletContext,
+  attachments: Attachments,
+  pod: Pod,
+  bound: PersistentVolume,
+): Promise<string | undefined> {
+  const { nfs, csi } = bound.spec!;
+  const volume: NetworkVolume = { ...(nfs && { nfs }), ...(csi && { csi }), name: bound.metadata.name };
+  const target = mountPointOf(pod, volume);
+  const failing =
+    (step: string) =>
+    (error: unknown): never => {
+      throw new MountError(`MountVolume.${step} failed for volume "${volume.name}" : ${errorMessage(error)}`);
+    };
+  if (context.process.kernel?.mounts.has(target)) return target;
+  if (!csi || !needsAttachment(await driverSpec(context, csi.driver).catch(failing('SetUp'))))
+    return mountOverNetwork(context, pod, volume, 'Persistent');
+  const publishContext = await attachments.acquire(attachedVolumeName(csi), target).catch(failing('WaitForAttach'));
+  return publishContext && mountOverNetwork(context, pod, { ...volume, publishContext }, 'Persistent');
+}
+
+/** Resolves to undefined while the claim's disk isn't attached. */
+async function mountClaim(context: KubeletContext, attachments: Attachments, pod: Pod, volume: Volume): Promise<MountedClaim | undefined> {
   const { api } = context;
   const { files } = context.process;
   const name = volumeClaimName(pod, volume)!;
@@ -138,11 +170,10 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
     throw fail(`error processing PVC ${pod.metadata.namespace ?? ''}/${name}: ${errorMessage(error)}`);
   });
   const { hostPath, local, nfs, csi } = bound.spec ?? {};
-  if (nfs ?? csi)
-    return {
-      bound,
-      path: await mountOverNetwork(context, pod, { ...(nfs && { nfs }), ...(csi && { csi }), name: bound.metadata.name }, 'Persistent'),
-    };
+  if (nfs ?? csi) {
+    const target = await mountBound(context, attachments, pod, bound);
+    return target === undefined ? undefined : { bound, path: target };
+  }
   const path = hostPath?.path ?? local?.path;
   if (path === undefined) throw fail(`no volume plugin matched for PersistentVolume ${bound.metadata.name}`);
   // Create a world-writable directory, as the real provisioner's helper pod does.
@@ -159,11 +190,13 @@ function annotatedGroups(claim: MountedClaim | undefined): number[] {
   return /^\d{1,10}$/.test(gid) ? [Number(gid)] : [];
 }
 
-export function createVolumes(context: KubeletContext): Volumes {
+/** `onAttachment` is called when a disk may have become ready to mount. */
+export function createVolumes(context: KubeletContext, onAttachment: () => void): Volumes {
   const { process, api } = context;
   reportDrivers(context);
   const { files, clock } = process;
   const claims: ClaimPaths = process.checkpoint.map('claims');
+  const attachments = new Attachments(context, onAttachment);
   /** Creates a volume's world-writable directory. A tmpfs also gets the sticky bit. */
   const makeVolume = (path: string, volume: Volume, fsGroup: number | undefined): void => {
     if (files.stat(path)) return;
@@ -172,7 +205,8 @@ export function createVolumes(context: KubeletContext): Volumes {
     if (fsGroup !== undefined) setGroupOwnership(files, path, fsGroup, volume.emptyDir === undefined);
   };
   const setUpClaim = async (pod: Pod, volume: Volume): Promise<void> => {
-    const mounted = claims.get(claimKey(pod, volume)) ?? (await mountClaim(context, pod, volume));
+    const mounted = claims.get(claimKey(pod, volume)) ?? (await mountClaim(context, attachments, pod, volume));
+    if (!mounted) return;
     claims.set(claimKey(pod, volume), mounted);
     // Not awaited, because containers must be able to restart while the API server is down. The next sync retries.
     expandOnNode(context, pod, mounted.bound, mounted.path).catch((error: unknown) =>
@@ -207,6 +241,7 @@ export function createVolumes(context: KubeletContext): Volumes {
   return {
     async setUp(pod, facts) {
       for (const volume of pod.spec?.volumes ?? []) await setUpOne(pod, volume, facts);
+      return (pod.spec?.volumes ?? []).every((volume) => volumeClaimName(pod, volume) === undefined || claims.has(claimKey(pod, volume)));
     },
     pathOf(pod, name) {
       const volume = pod.spec?.volumes?.find((candidate) => candidate.name === name);
@@ -214,9 +249,12 @@ export function createVolumes(context: KubeletContext): Volumes {
       return pathOfVolume(pod, volume, claims);
     },
     groupsOf: (pod) => (pod.spec?.volumes ?? []).flatMap((volume) => annotatedGroups(claims.get(claimKey(pod, volume)))),
+    inUse: () => attachments.inUse(),
+    releaseDisks: (uid) => attachments.release(podDirectory(uid)),
     tearDown(uid) {
       for (const key of claims.keys()) if (key.startsWith(`${uid}/`)) claims.delete(key);
       const directory = podDirectory(uid);
+      attachments.release(directory);
       for (const [target, mount] of process.kernel?.mounts ?? []) if (isWithin(target, directory)) mount.unmount();
       if (files.stat(directory)) files.remove(directory, { recursive: true });
     },

@@ -16,6 +16,8 @@ export const addons: Catalogue['addons'] = {
       'Die Gateway API ist der Nachfolger von Ingress. Dieses Add-on installiert ihre CRDs und einen Controller, der jedem Gateway eine IP-Adresse gibt und Anfragen nach den HTTPRoutes weiterleitet.',
     storage:
       'Ein Volume der Klasse standard ist an einen Node gebunden. Dieser Dateiserver und sein CSI-Treiber ergänzen die Klasse shared, deren Volumes auf jedem Node funktionieren und sich vergrößern lassen.',
+    disks:
+      'Eine Festplatte in der Cloud hängt immer nur an einem Node und folgt ihrem Pod. Dieser CSI-Treiber ergänzt die Klassen disk und zonal-disk, an denen du siehst, was das beim Ausfall eines Nodes kostet.',
     logging:
       'Ein Log liegt auf seinem Node und wird mit seinem Pod gelöscht. Ein Agent auf jedem Node kopiert die Zeilen in einen Speicher, wo du sie später durchsuchen kannst.',
     dashboard:

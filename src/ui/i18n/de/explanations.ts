@@ -73,6 +73,7 @@ export const explanations: Catalogue['explanations'] = {
     PersistentVolumeClaim: 'Fordert Speicher an, der Pods überdauert.',
     PersistentVolume: 'Speicher, der an einen Claim gebunden werden kann.',
     StorageClass: 'Legt fest, wie Volumes für Claims bereitgestellt werden.',
+    VolumeAttachment: 'Beauftragt einen Storage-Treiber, eine Festplatte an einen Node anzuhängen, und hält das Ergebnis fest.',
     Namespace: 'Ein Gültigkeitsbereich für Namen. Er isoliert keinen Traffic. Wird er gelöscht, werden auch seine Objekte gelöscht.',
     Node: 'Eine Maschine im Cluster. Ihr Kubelet meldet ihren Status, und der Node-Controller überwacht sie.',
     ServiceAccount: 'Die Identität, mit der ein Pod den API-Server aufruft.',

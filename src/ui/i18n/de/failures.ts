@@ -177,6 +177,23 @@ export const failures: Catalogue['failures'] = {
     copied: (name, unit, path, program) =>
       `Die Unit \`${unit}\` auf \`${name}\` startet \`${program}\` ein zweites Mal. Prüfe \`ExecStart\` in \`${path}\`.`,
   },
+  disk: {
+    inUse: (claim, node, pod) =>
+      `Die Festplatte des Claims \`${claim}\` hängt für den Pod \`${pod}\` an \`${node}\`, und sie kann immer nur an einem Node hängen. Gib jeder Replika mit einem StatefulSet einen eigenen Claim, oder nutze eine Replika mit der Strategie \`Recreate\`.`,
+    onLostNode: (claim, node) =>
+      `Die Festplatte des Claims \`${claim}\` hängt noch an \`${node}\`, und dieser Node ist nicht bereit. Sie wird sechs Minuten nach dem Ende ihrer Pods dort abgehängt, und ein Pod im Zustand Terminating zählt noch. Wenn der Node sicher ausgeschaltet ist, gib ihm den Taint \`node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`.`,
+    onDeletedNode: (claim, node) =>
+      `Die Festplatte des Claims \`${claim}\` hängt noch am gelöschten Node \`${node}\`. Sie wird sechs Minuten nach dem Ende ihrer Pods dort abgehängt.`,
+    stillMounted: (claim, node) =>
+      `Die Festplatte des Claims \`${claim}\` wird auf \`${node}\` noch benutzt. Sie zieht um, sobald das Kubelet dort sie ausgehängt hat.`,
+    detaching: (claim, node, driver) =>
+      `Der Treiber \`${driver}\` hat die Festplatte des Claims \`${claim}\` noch nicht von \`${node}\` abgehängt. Dauert das lange, prüfe, ob der Treiber läuft.`,
+    noAttacher: (claim, driver) =>
+      `Der Treiber \`${driver}\` hat die Festplatte des Claims \`${claim}\` noch nicht angehängt. Dauert das lange, prüfe, ob der Treiber installiert ist und läuft.`,
+    refused: (claim, message) => `Der Treiber kann die Festplatte des Claims \`${claim}\` nicht anhängen: \`${message}\`.`,
+    zone: (claim, zones) =>
+      `Die Festplatte des Claims \`${claim}\` ist an die Zone ${zones} gebunden, und dort kann kein Node den Pod aufnehmen. Stelle einen Node in dieser Zone bereit, oder repliziere die Daten über mehrere Zonen.`,
+  },
   claim: {
     mismatch: (name, wanted, volume, found) =>
       `Der Claim \`${name}\` fordert \`${wanted}\` an, aber das Volume \`${volume}\` hat \`${found}\`.`,

@@ -16,6 +16,8 @@ export const english = {
       'The Gateway API is the successor to Ingress. This add-on installs its CRDs and a controller that gives each Gateway an IP address and routes requests by its HTTPRoutes.',
     storage:
       'A volume of the standard class is tied to one node. This file server and CSI driver add the shared class, whose volumes work on every node and can be expanded.',
+    disks:
+      'A cloud’s block disk is attached to one node at a time, and follows its pod. This CSI driver adds the disk and zonal-disk classes, which show what that costs when a node fails.',
     logging:
       'A pod’s logs are stored on its node and deleted with the pod. An agent on every node copies them to a central store, where you can search them later.',
     dashboard:

@@ -77,6 +77,7 @@ export const english = {
     PersistentVolumeClaim: 'A request for storage that outlives pods.',
     PersistentVolume: 'A piece of storage that can be bound to a claim.',
     StorageClass: 'Defines how volumes are provisioned for claims.',
+    VolumeAttachment: 'Asks a storage driver to attach a disk to a node, and records whether it has.',
     Namespace: 'A scope for names. It doesn’t isolate network traffic. Deleting it deletes its objects.',
     Node: 'A machine in the cluster. Its kubelet reports its status, and the node controller monitors it.',
     ServiceAccount: 'The identity that a pod uses to call the API server.',

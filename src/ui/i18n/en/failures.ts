@@ -182,6 +182,23 @@ export const english = {
     copied: (name: string, unit: string, path: string, program: string) =>
       `The unit \`${unit}\` on \`${name}\` runs a second \`${program}\`. Check \`ExecStart\` in \`${path}\`.`,
   },
+  disk: {
+    inUse: (claim: string, node: string, pod: string) =>
+      `The disk of the claim \`${claim}\` is attached to \`${node}\` for the pod \`${pod}\`, and it can be on only one node at a time. Give each replica its own claim with a StatefulSet, or run one replica with the \`Recreate\` strategy.`,
+    onLostNode: (claim: string, node: string) =>
+      `The disk of the claim \`${claim}\` is still attached to \`${node}\`, which isn’t ready. It’s detached six minutes after its pods there are gone, and a Terminating pod isn’t gone. Once you’re sure that the node is off, give it the taint \`node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`.`,
+    onDeletedNode: (claim: string, node: string) =>
+      `The disk of the claim \`${claim}\` is still attached to the deleted node \`${node}\`. It’s detached six minutes after its pods there are gone.`,
+    stillMounted: (claim: string, node: string) =>
+      `The disk of the claim \`${claim}\` is still in use on \`${node}\`. It moves once the kubelet there has unmounted it.`,
+    detaching: (claim: string, node: string, driver: string) =>
+      `The driver \`${driver}\` hasn’t detached the disk of the claim \`${claim}\` from \`${node}\` yet. If that takes long, check that the driver is running.`,
+    noAttacher: (claim: string, driver: string) =>
+      `The driver \`${driver}\` hasn’t attached the disk of the claim \`${claim}\` yet. If that takes long, check that the driver is installed and running.`,
+    refused: (claim: string, message: string) => `The driver can’t attach the disk of the claim \`${claim}\`: \`${message}\`.`,
+    zone: (claim: string, zones: string) =>
+      `The disk of the claim \`${claim}\` can’t leave the zone ${zones}, and no node there can take the pod. Make a node in that zone available, or replicate the data across zones.`,
+  },
   claim: {
     mismatch: (name: string, wanted: string, volume: string, found: string) =>
       `The claim \`${name}\` requests \`${wanted}\`, but the volume \`${volume}\` has \`${found}\`.`,

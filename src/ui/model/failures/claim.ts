@@ -2,7 +2,7 @@
 import { quantityValue } from '#apimachinery';
 import { failureTexts } from '../../i18n/en/failures.ts';
 import type { KubeObject, PodObject } from '../objects.ts';
-import { diagnosisOf, eventsOf, type Diagnosis, type Facts } from './diagnosis.ts';
+import { diagnosisOf, eventsOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
 import { explainBy } from './messages.ts';
 
 interface Storage {
@@ -36,6 +36,12 @@ export const usersOf = ({ metadata: { name, namespace } }: Claim, facts: Facts):
   (facts.list<PodObject>('Pod') ?? []).filter(
     ({ metadata, spec }) =>
       metadata.namespace === namespace && spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name),
+  );
+
+export const claimsOf = ({ metadata, spec }: PodObject, facts: Facts): Claim[] =>
+  (spec.volumes ?? []).flatMap(
+    ({ persistentVolumeClaim: used }) =>
+      (used && findNamed(facts.list<Claim>('PersistentVolumeClaim'), used.claimName, metadata.namespace)) ?? [],
   );
 
 function explainPending(claim: Claim, facts: Facts): string | undefined {

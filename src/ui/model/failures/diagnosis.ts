@@ -10,6 +10,7 @@ export const KIND_PATHS = {
   ServiceAccount: '/api/v1/serviceaccounts',
   PersistentVolumeClaim: '/api/v1/persistentvolumeclaims',
   PersistentVolume: '/api/v1/persistentvolumes',
+  VolumeAttachment: '/apis/storage.k8s.io/v1/volumeattachments',
   Event: '/api/v1/events',
   // Warnings get their own list, because a busy cluster has far fewer of them than events, and they explain most failures.
   Warning: '/api/v1/events?fieldSelector=type%3DWarning',

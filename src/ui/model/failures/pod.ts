@@ -7,6 +7,7 @@ import { keyOf, podTone } from '../objects.ts';
 import type { EventObject, KubeObject, NodeObject, PodObject } from '../objects.ts';
 import { explainContainers } from './container.ts';
 import { diagnosisOf, eventsOf, findNamed, newestFirst, type Diagnosis, type Facts } from './diagnosis.ts';
+import { explainAttachment } from './disk.ts';
 import { explainBy, latestEvent, referenceRules } from './messages.ts';
 import { diagnoseNode, explainCgroupDrivers, explainMachine } from './node.ts';
 import { diagnoseUnscheduled } from './scheduling.ts';
@@ -22,9 +23,11 @@ function explainFailed(reason: string): string {
 }
 
 /** Why the kubelet can't prepare the pod's volumes or its sandbox. */
-function explainSetup(events: readonly EventObject[]): string[] {
+function explainSetup(waiting: PodObject, events: readonly EventObject[], facts: Facts): string[] {
+  const disk = explainAttachment(waiting, events, facts);
+  if (disk) return [disk];
   const { config, pod } = failureTexts();
-  const event = latestEvent(events, /^(FailedMount|FailedAttachVolume|NetworkNotReady|FailedCreatePodSandBox)$/);
+  const event = latestEvent(events, /^(FailedMount|NetworkNotReady|FailedCreatePodSandBox)$/);
   if (!event) return [];
   if (event.reason === 'NetworkNotReady') return [pod.noNetwork];
   if (event.reason === 'FailedCreatePodSandBox') return [pod.sandbox];
@@ -46,7 +49,7 @@ function explainOnNode(pod: PodObject, facts: Facts): string[] {
   // Skip the warnings that begin with "The field", which are notices about the spec and don't explain why a pod isn't ready.
   const aboutFailures = events.filter(({ message = '' }) => !/^The field\b/.test(message));
   const isPrepared = phase !== 'Pending' || isConditionTrue(conditions, 'PodReadyToStartContainers');
-  const texts = [...(isPrepared ? [] : explainSetup(events)), ...explainContainers(pod, events)];
+  const texts = [...(isPrepared ? [] : explainSetup(pod, events, facts)), ...explainContainers(pod, events)];
   const isLimited = !isReady && latestEvent(aboutFailures, /^LabLimitation$/);
   return isLimited ? texts.map((text) => `${text} ${failureTexts().pod.labLimit}`) : texts;
 }

@@ -3,8 +3,9 @@ import { isTolerated } from '#rules';
 import { failureTexts } from '../../i18n/en/failures.ts';
 import { isActive } from '../cluster-summary.ts';
 import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
-import { diagnoseClaim, type Claim } from './claim.ts';
-import { codeList, diagnosisOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
+import { claimsOf, diagnoseClaim } from './claim.ts';
+import { codeList, diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
+import { explainZone } from './disk.ts';
 import { explainBy, referenceRules } from './messages.ts';
 import { amountText, unrequestedOn, requestOf, taintText, unmetLabels, untoleratedTaint } from './node-fit.ts';
 import { diagnoseNode, isDownEverywhere } from './node.ts';
@@ -122,13 +123,6 @@ function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection):
   );
 }
 
-function diagnoseClaims({ metadata, spec }: PodObject, facts: Facts): Diagnosis[] {
-  return (spec.volumes ?? []).flatMap(({ persistentVolumeClaim: used }) => {
-    const claim = used && findNamed(facts.list<Claim>('PersistentVolumeClaim'), used.claimName, metadata.namespace);
-    return claim ? diagnoseClaim(claim, facts) : [];
-  });
-}
-
 export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
   const texts = failureTexts().scheduling;
   const { name } = pod.metadata;
@@ -145,7 +139,8 @@ export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
   const [verdict = ''] = (condition.message ?? '')
     .replace(/^\S+ nodes are available: /, '')
     .split(/ (?:no new claims to deallocate|preemption:)/);
-  if (/unbound immediate|available persistent volumes/.test(verdict)) return [...diagnoseClaims(pod, facts), ...about(texts.unbound)];
+  if (/unbound immediate|available persistent volumes/.test(verdict))
+    return [...claimsOf(pod, facts).flatMap((claim) => diagnoseClaim(claim, facts)), ...about(texts.unbound)];
   const rules = [
     [/no nodes available/, texts.noNodes],
     [/cannot allocate all claims/, texts.devices],
@@ -158,5 +153,6 @@ export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
   const rejection = { pod, nodes, pods, reasons: verdict.split(/, (?=\d)/) };
   const obstacles = obstaclesOf(rejection);
   const notReady = obstacles.find(({ type }) => type === 'notReady')?.nodes[0];
-  return [...about(explainObstacles(obstacles, rejection)), ...(notReady ? diagnoseNode(notReady, facts).slice(0, 1) : [])];
+  const zone = /PersistentVolume's node affinity/.test(verdict) ? explainZone(pod, facts) : undefined;
+  return [...about(zone), ...about(explainObstacles(obstacles, rejection)), ...(notReady ? diagnoseNode(notReady, facts).slice(0, 1) : [])];
 }

@@ -59,6 +59,18 @@ it.each(KINDS)('resumes a %s of format 6', async (kind) => {
   lab.close();
 });
 
+it('offers a newer add-on to a stored cluster that resumes', async () => {
+  const { lab, sh } = await open('stored cluster', resumableCluster('a01ce7ec'));
+  const claim = 'spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
+  const pod = 'spec: {containers: [{name: web, image: nginx}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}';
+  await sh('kubectl apply -f ~/addons/disks.yaml');
+  for (const object of [`kind: PersistentVolumeClaim, ${claim}`, `kind: Pod, ${pod}`])
+    await sh(`echo '{apiVersion: v1, metadata: {name: data}, ${object}}' | kubectl apply -f -`);
+  await sh('kubectl wait --for=condition=Ready pod/data --timeout=50s');
+  expect(await sh('kubectl get volumeattachments')).toMatch(/worker-1 +true/);
+  lab.close();
+});
+
 it("keeps the routes and the FORWARD chain's policy of format 6", async () => {
   const { wallMs, snapshot } = resumableCluster();
   const dropping = JSON.parse(JSON.stringify(snapshot).replace(/(policy\\":\\")ACCEPT/g, '$1DROP')) as unknown[];

@@ -10,7 +10,6 @@ const ROLES_WITHOUT_CONTROLLER = [
   'device-taint-eviction-controller',
   'selinux-warning-controller',
   'validatingadmissionpolicy-status-controller',
-  'attachdetach-controller',
   'expand-controller',
   'route-controller',
   'service-controller',

@@ -47,6 +47,8 @@ const DEFAULTS: ControllerSettings = {
   unhealthyZoneThreshold: 0.55,
   nodeStartupGracePeriodMs: 60_000,
   terminatedPodThreshold: 12_500,
+  forcesDetach: true,
+  attachmentCheckPeriodMs: 60_000,
   clusterSigningCertFile: '',
   clusterSigningKeyFile: '',
   clusterSigningDurationMs: undefined,

@@ -5,7 +5,16 @@ import type { Lab } from '#lab';
 import type { AddonName } from '../../../../src/lab/api/names.ts';
 
 test('the type lists every add-on', () => {
-  const names: Record<AddonName, 0> = { 'metrics-server': 0, monitoring: 0, ingress: 0, gateway: 0, logging: 0, dashboard: 0, storage: 0 };
+  const names: Record<AddonName, 0> = {
+    'metrics-server': 0,
+    monitoring: 0,
+    ingress: 0,
+    gateway: 0,
+    logging: 0,
+    dashboard: 0,
+    storage: 0,
+    disks: 0,
+  };
   expect(Object.keys(names).sort()).toEqual(Object.keys(addonManifests).sort());
 });
 

@@ -22,6 +22,7 @@ async function setUp(options?: NodeBenchOptions, skewMs = 0) {
     bench.context,
     () => void state.networkReadyCount++,
     () => state.pressures,
+    () => [],
   );
   return {
     ...bench,

@@ -163,7 +163,9 @@ export function createPodBench({ settings, imageHooks = {}, client, api }: Bench
     },
   };
   const volumes: Volumes = {
-    setUp: async () => undefined,
+    setUp: async () => true,
+    inUse: () => [],
+    releaseDisks: () => undefined,
     pathOf: (_pod, name) => `/volumes/${name}`,
     groupsOf: () => [],
     tearDown: () => undefined,

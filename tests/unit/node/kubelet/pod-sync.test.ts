@@ -172,7 +172,7 @@ describe('before the sandbox', () => {
     }
     expect(delays.slice(1)).toEqual([1_000, 2_000, 4_000, 8_000, 16_000, 32_000, 64_000, 122_000]);
     await clock.advance(122_000);
-    volumes.setUp = async () => undefined;
+    volumes.setUp = async () => true;
     await sync();
     expect(calls).toContain('start app-0');
     volumes.setUp = fail;

@@ -19,6 +19,7 @@ function setUp(steps: Step[] = [], bench = createPodBench()) {
       return (await steps.shift()?.(record)) as number | undefined;
     },
     report: ({ lifecycle }) => void calls.push(`report ${lifecycle.state}`),
+    onFinished: () => undefined,
     onTerminating: (uid) => void calls.push(`terminating ${uid}`),
     onTerminated: async ({ pod }) => void calls.push(`terminated ${pod.metadata.uid}`),
     onEnded: (uid) => void calls.push(`ended ${uid}`),

@@ -67,6 +67,7 @@ export const RESOURCE_GROUPS: readonly ResourceGroup[] = [
       core('PersistentVolumeClaim', 'persistentvolumeclaims'),
       coreOfCluster('PersistentVolume', 'persistentvolumes'),
       storage('StorageClass', 'storageclasses'),
+      storage('VolumeAttachment', 'volumeattachments'),
     ],
   },
   {

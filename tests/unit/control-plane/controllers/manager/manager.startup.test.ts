@@ -59,6 +59,8 @@ test('has the default settings of kube-controller-manager, and uses its own cred
     unhealthyZoneThreshold: 0.55,
     nodeStartupGracePeriodMs: 60_000,
     terminatedPodThreshold: 12_500,
+    forcesDetach: true,
+    attachmentCheckPeriodMs: 60_000,
     clusterSigningCertFile: '',
     clusterSigningKeyFile: '',
     serviceAccountKeyFile: '',

@@ -17,7 +17,7 @@ async function setUp(isStandalone = false) {
   const objects: Record<string, Loose> = {};
   const read = (kind: string) => async () => objects[kind] ?? Promise.reject(new Error(`no ${kind}`));
   const api = { configMap: read('configMap'), secret: read('secret'), volumeOfClaim: read('volume') } as Loose;
-  const volumes = createVolumes({ ...bench.context, api: isStandalone ? undefined : api });
+  const volumes = createVolumes({ ...bench.context, api: isStandalone ? undefined : api }, () => undefined);
   bench.write('/host/file', 'text');
   /** Sets up a pod's only volume. Returns its path, or the message of the MountError. */
   const mount = (volume: object, spec?: object, name?: string): Promise<string> => {
@@ -60,7 +60,7 @@ it('an unsupported or unknown volume fails, and an image volume needs no setup',
   const { mount, volumes } = await setUp();
   expect(await mount({ iscsi: {} })).toBe('MountVolume.SetUp failed for volume "v" : no volume plugin matched');
   expect(() => volumes.pathOf(podWith({ emptyDir: {} }), 'other')).toThrow('volume "other" not found');
-  await expect(volumes.setUp(podWith({ image: {} }), {} as Loose)).resolves.toBeUndefined();
+  await expect(volumes.setUp(podWith({ image: {} }), {} as Loose)).resolves.toBe(true);
 });
 
 describe('a hostPath volume', () => {
@@ -99,7 +99,13 @@ describe('a claim', () => {
     [{ nfs: { server: '127.0.0.1', path: '/share', readOnly: true } }, `-t nfs -o ro 127.0.0.1:/share ${VOLUMES}nfs/pv\n`],
     [{ csi: { driver: 'other' } }, 'MountVolume.MountDevice failed for volume "pv" : kubernetes.io/csi: attacher.MountDevice failed'],
   ])('bound to %j fails', async (spec, message) => {
-    const { mount, bind } = await setUp();
+    const { mount, bind, api } = await setUp();
+    api.put('csidrivers', {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'CSIDriver',
+      metadata: { name: 'other' },
+      spec: { attachRequired: false },
+    });
     if (spec) bind(spec);
     expect(await mount(CLAIM)).toContain(message);
   });
@@ -139,7 +145,12 @@ describe('a claim', () => {
 describe('a CSI volume', () => {
   async function withDriver(spec: object) {
     const bench = await setUp();
-    bench.api.put('csidrivers', { apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name: DRIVER }, spec });
+    bench.api.put('csidrivers', {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'CSIDriver',
+      metadata: { name: DRIVER },
+      spec: { attachRequired: false, ...spec },
+    });
     return { ...bench, driver: await startDriver(bench) };
   }
 

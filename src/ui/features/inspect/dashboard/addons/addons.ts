@@ -13,6 +13,7 @@ export const ADDONS = {
   logging: { plural: 'deployments', namespace: 'logging', name: 'log-store' },
   dashboard: { plural: 'serviceaccounts', namespace: 'dashboard', name: 'viewer' },
   storage: { plural: 'deployments', namespace: 'storage', name: 'file-server' },
+  disks: { plural: 'deployments', namespace: 'disks', name: 'disk-server' },
 } as const;
 
 /** An add-on's name, as in ~/addons/NAME.yaml. */
