@@ -33,7 +33,7 @@ export interface FakeNode {
   isOff?: boolean;
 }
 
-function nodeOf({ name, labels: own }: FakeNode): JsonMap {
+export function nodeOf({ name, labels: own }: FakeNode): JsonMap {
   const isControlPlane = name.endsWith('control-plane');
   const role = isControlPlane ? { [CONTROL_PLANE_ROLE]: '' } : {};
   const labels = { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', ...role, ...own };
@@ -41,7 +41,7 @@ function nodeOf({ name, labels: own }: FakeNode): JsonMap {
   return { metadata: { name, labels }, spec: { taints }, status: { capacity: CAPACITY, allocatable: CAPACITY } };
 }
 
-function statusPatch(path: string, status: JsonMap): ApiRequest {
+export function statusPatch(path: string, status: JsonMap): ApiRequest {
   return { method: 'PATCH', path: `${path}/status`, contentType: PATCH_TYPES.strategic, body: { status } };
 }
 

@@ -11,11 +11,13 @@ const STATIC_POD_STOP_MS = 30_000;
 export async function startLab({
   hasControllers,
   version,
+  workers = hasControllers ? 2 : 0,
 }: {
   readonly hasControllers: boolean;
   readonly version?: Minor;
-}): Promise<Server> {
-  const lab = await createLab({ controlPlanes: 1, workers: hasControllers ? 2 : 0, seed: 7, kubernetesVersion: version });
+  readonly workers?: number;
+}): Promise<Server & { readonly nowMs: () => number }> {
+  const lab = await createLab({ controlPlanes: 1, workers, seed: 7, kubernetesVersion: version });
   await lab.ready;
   if (!hasControllers) {
     const moved = await lab.run(`ssh control-plane mv ${MANIFESTS}/kube-controller-manager.yaml ${MANIFESTS}/kube-scheduler.yaml /tmp/`);
@@ -25,6 +27,7 @@ export async function startLab({
   }
   return {
     isConcurrent: false,
+    nowMs: () => lab.time.now,
     wait: (ms) => lab.time.step(ms),
     async send(request) {
       const body = request.body === undefined ? undefined : JSON.stringify(request.body);

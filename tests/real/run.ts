@@ -11,6 +11,7 @@ import { reportCosts } from './costs.ts';
 import { describeOnReal, reportDescriptions, writeDescriptions } from './describe.ts';
 import { DESIGN_FLAGS, designsOnReal, reportDesigns, writeDesignEndings } from './designs.ts';
 import { discover, discoveryDifferences } from './discovery.ts';
+import { playDisks, playDisksInLab, reportDisks, writeDisks, type Results } from './disks/compare.ts';
 import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
 import { recordMembership, reportMembership } from './etcd-membership/compare.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
@@ -62,6 +63,7 @@ The parts allow no difference, unless they name a target:
   flow-control   classification, seats, borrowing and bursts (90 seconds; shares of rejections within 10 points)
   takeover       the real scheduler and controller manager run the lab, and must log no error
   designs        what a lost or drained node does to the pods of the drill's worker node designs (three minutes)
+  disks          attaching, detaching and the out-of-service taint, with fake kubelets and a fake attacher (ten minutes)
   costs          CPU time and memory of the API server and etcd (within a factor of 4; needs Linux and 1.33)
   describe       kubectl describe, for every kind with its own describer
   printers       output formats, pods' columns and ApplySets (99%)
@@ -164,6 +166,8 @@ const realFlowControl = (options: Options): Promise<Observations> =>
 const realDesigns = (options: Options): ReturnType<typeof designsOnReal> =>
   withRealServer(true, { ...options, ...DESIGN_FLAGS }, designsOnReal);
 
+const realDisks = (options: Options): Promise<Results> => withRealServer(true, options, (real) => playDisks(real, Date.now));
+
 async function reportFlags({ version }: Options): Promise<Report> {
   const differences = await compareFlags(releaseNamed(version));
   return { isPassed: differences.length === 0, lines: [...differences, `${differences.length} commands and flags differ.`] };
@@ -184,6 +188,11 @@ function apiServerParts(seed: string, count: number, options: Options): Part[] {
       name: 'designs',
       programs: [...API_SERVER_PROGRAMS, ...CONTROLLER_PROGRAMS, 'kubectl'],
       run: () => realDesigns(options).then(reportDesigns),
+    },
+    {
+      name: 'disks',
+      programs: [...API_SERVER_PROGRAMS, ...CONTROLLER_PROGRAMS],
+      run: async () => reportDisks(await realDisks(options), await playDisksInLab({ version })),
     },
   ];
 }
@@ -268,6 +277,7 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
   const recorders: Record<string, () => unknown> = {
     controllers: async () => writeEndings(RECORDED_SCENARIOS, await runRealScenarios(RECORDED_SCENARIOS, options)),
     designs: async () => writeDesignEndings(await realDesigns(options)),
+    disks: async () => writeDisks(await realDisks(options)),
     describe: async () => writeDescriptions(await withRealServer(false, options, describeOnReal)),
     'flow-control': async () => writeFlowControl(options.version, await realFlowControl(options)),
     bootstrap: () => withRealServer(false, options, (real) => recordBootstrap(real, options.version)),
