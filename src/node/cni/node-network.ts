@@ -4,24 +4,33 @@
  */
 import type { Node } from '#api';
 import { createInformer, resources, type RestClient } from '#client';
-import type { Files, Process, Program, Route } from '#host';
+import type { Files, Process, Program, Route, Tunnel } from '#host';
 import { declareFlags, parseFlags } from '#stdlib';
 import { releaseOf } from '#releases';
 import { nodeNetworkClient } from './credentials.ts';
 import { enforcePolicies } from './policy-agent.ts';
+import { followRejoin } from './rejoin.ts';
 import { CNI_CONFIGURATION_DIRECTORY, CNI_CONFIGURATION_PATH, configurationListOf } from './configuration.ts';
 
-const addressOf = (node: Node): string | undefined => node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+export const addressOf = (node: Node): string | undefined => node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+
+const podCidrOf = (node: Node): string | undefined => node.spec?.podCIDR;
 
 type RangeOf = (node: Node) => string | undefined;
 
+interface RouteOptions {
+  /** Returns the range to route to a node. The default is its pod CIDR. */
+  readonly rangeOf?: RangeOf;
+  readonly tunnel?: Tunnel | undefined;
+}
+
 /** Computes the routes from the node `ownName` to the pod CIDRs of all other nodes. */
-function routesFor(ownName: string | undefined, nodes: readonly Node[], rangeOf: RangeOf): Route[] {
+function routesFor(ownName: string | undefined, nodes: readonly Node[], { rangeOf = podCidrOf, tunnel }: RouteOptions): Route[] {
   const routes: Route[] = [];
   for (const node of nodes) {
     const cidr = rangeOf(node);
     const via = addressOf(node);
-    if (node.metadata.name !== ownName && cidr && via) routes.push({ cidr, via });
+    if (node.metadata.name !== ownName && cidr && via) routes.push({ cidr, via, ...(tunnel && { tunnel }) });
   }
   return routes.sort((a, b) => (a.cidr < b.cidr ? -1 : 1));
 }
@@ -46,7 +55,7 @@ export function followNodes(
   client: RestClient,
   nodeName: () => string,
   onOwnNode: ((node: Node) => void) | undefined,
-  rangeOf: RangeOf = (node) => node.spec?.podCIDR,
+  options: RouteOptions = {},
 ): () => void {
   const { files, telemetry } = process;
   const kernel = process.kernel!;
@@ -61,7 +70,7 @@ export function followNodes(
     if (own) onOwnNode?.(own);
     // Keep the existing routes until the first list arrives.
     if (!nodes.hasSynced && known.length === 0) return;
-    const routes = routesFor(own?.metadata.name, known, rangeOf);
+    const routes = routesFor(own?.metadata.name, known, options);
     if (JSON.stringify(routes) === JSON.stringify(kernel.routes())) return;
     kernel.setRoutes(routes);
     if (!keepsRoutes) return;
@@ -75,7 +84,7 @@ export function followNodes(
 
 /**
  * The pod network program, which systemd starts on each node. It takes `--kubeconfig` and `--node-name` (default: the host name), and runs
- * until SIGTERM.
+ * until SIGTERM, or until a join needs systemd to restart it.
  */
 export const nodeNetwork: Program = async (process) => {
   const { kernel, files } = process;
@@ -93,5 +102,8 @@ export const nodeNetwork: Program = async (process) => {
     configured = spec?.podCIDR ?? configured;
   });
   enforcePolicies(process, client, () => nodeName);
-  return new Promise((resolve) => process.onSignal('TERM', () => resolve(0)));
+  return new Promise((exit) => {
+    process.onSignal('TERM', () => exit(0));
+    followRejoin(process, flags.text('kubeconfig'), client.config, () => exit(0));
+  });
 };

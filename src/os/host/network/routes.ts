@@ -11,6 +11,13 @@ export interface ExtraAddress {
   readonly broadcast?: string | undefined;
 }
 
+/** The outer packets that carry a route's traffic, such as VXLAN's. Only the packet filter sees them. */
+export interface Tunnel {
+  readonly protocol: string;
+  /** The destination ports, of which one has to be open. A protocol without ports has only 0. */
+  readonly ports: readonly number[];
+}
+
 /** Traffic for `cidr` goes to the machine at `via`. Without `via` and `type`, it goes straight to its destination. */
 export interface Route {
   readonly cidr: string;
@@ -21,6 +28,7 @@ export interface Route {
   readonly metric?: number | undefined;
   readonly protocol?: string | undefined;
   readonly source?: string | undefined;
+  readonly tunnel?: Tunnel | undefined;
   /** Whether `Kernel.setRoutes` added the route. Its next call replaces all such routes. */
   readonly isManaged?: boolean;
 }

@@ -10,6 +10,15 @@ describe('nextCidr', () => {
     expect(nextCidr('10.244.0.0/16', 24, new Set(['10.244.0.0/24', '10.244.2.0/24']))).toBe('10.244.1.0/24');
     expect(nextCidr('10.0.0.0/23', 24, new Set(['10.0.0.0/24', '10.0.1.0/24']))).toBeUndefined();
   });
+
+  it.each([
+    ['10.0.1.0/24', ['10.0.0.0/24'], '10.0.2.0/24'],
+    ['10.0.2.0/24', ['10.0.0.0/24', '10.0.3.0/24'], '10.0.1.0/24'],
+    ['10.0.3.0/24', [], '10.0.0.0/24'],
+    ['10.0.1.0/24', ['10.0.0.0/24', '10.0.2.0/24', '10.0.3.0/24'], '10.0.1.0/24'],
+  ])('after %s, with %j taken, gives out %s', (last, taken, expected) => {
+    expect(nextCidr('10.0.0.0/22', 24, new Set(taken), [], last)).toBe(expected);
+  });
 });
 
 describe('the controller', () => {
@@ -35,10 +44,10 @@ describe('the controller', () => {
     ]);
   });
 
-  it('frees the CIDR of a node that is gone before the patch', async () => {
+  it('continues after the CIDR of a node that is gone before the patch', async () => {
     expect(cidrsOf(await new Bench(nodes('a', 'b')).failOnce('patch', 'NotFound').start(nodeIpamController))).toEqual([
       undefined,
-      '10.244.0.0/24',
+      '10.244.1.0/24',
     ]);
   });
 
