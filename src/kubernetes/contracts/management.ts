@@ -38,10 +38,10 @@ export interface AuthorityFiles {
 }
 
 /**
- * `renew` reissues the certificates that are due. `expire` injects the certificate expiry fault, and `heal` ends it. Both also renew any
- * other certificates that are due.
+ * `renew` reissues the certificates that are due. `expire` injects the certificate expiry fault, `expire-control-plane` does so without the
+ * kubelet's certificate, and `heal` ends it. These three also renew any other certificates that are due.
  */
-export type CertificateAction = 'renew' | 'expire' | 'heal';
+export type CertificateAction = 'renew' | 'expire' | 'expire-control-plane' | 'heal';
 
 /** Asks a machine to change the cluster certificates on its disk. The machine doesn't store the CA keys. */
 export interface CertificateChange {

@@ -175,9 +175,9 @@ export interface Lab {
     skew(name: string, ms: number): Promise<void>;
     /**
      * Expires the cluster's certificates on every machine. Each machine keeps the fault until its certificates are renewed, by hand or with
-     * `renewCertificates`.
+     * `renewCertificates`. With `kubelets: false`, the kubelets' certificates stay valid.
      */
-    expireCertificates(): Promise<void>;
+    expireCertificates(options?: { readonly kubelets?: boolean }): Promise<void>;
     /** Renews the cluster's expired certificates on every machine, and restarts the components that use them. */
     renewCertificates(): Promise<void>;
     powerOff(name: string): Promise<void>;

@@ -24,6 +24,7 @@ export type FaultName =
   | 'read-only-disk'
   | 'damaged-disk'
   | 'skew-clock'
+  | 'expire-control-plane-certificates'
   | 'expire-certificates'
   | 'noisy-client';
 

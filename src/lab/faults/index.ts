@@ -5,7 +5,7 @@
 import { cutAllPower } from './cut-all-power.ts';
 import { cutOneWay } from './cut-one-way.ts';
 import { damagedDisk } from './damaged-disk.ts';
-import { expireCertificates } from './expire-certificates.ts';
+import { expireCertificates, expireControlPlaneCertificates } from './expire-certificates.ts';
 import type { FaultPlace, Lab } from '../api/lab.ts';
 import type { Fault } from './fault.ts';
 import { freezeMachine } from './freeze-machine.ts';
@@ -42,6 +42,7 @@ export const faults: readonly Fault[] = [
   readOnlyDisk,
   damagedDisk,
   skewClock,
+  expireControlPlaneCertificates,
   expireCertificates,
   noisyClient,
 ];

@@ -44,7 +44,9 @@ export class CertificateChecks {
 
   /** Returns the action that the machine has yet to run for the `expire-certificates` fault, if any. */
   pendingAction(name: string): management.CertificateAction | undefined {
-    return ({ expiring: 'expire', healing: 'heal', expired: undefined } as const)[this.state.stored.certificates.faults[name] ?? 'expired'];
+    const { faults, sparesKubelets } = this.state.stored.certificates;
+    const expiring = sparesKubelets ? 'expire-control-plane' : 'expire';
+    return ({ expiring, healing: 'heal', expired: undefined } as const)[faults[name] ?? 'expired'];
   }
 
   /** Returns the certificate action to run before the machine starts its programs, or undefined for an ordinary boot. */

@@ -2,6 +2,7 @@
 import type { management } from '#contracts';
 import type { PlannedMachine } from '#spec';
 import { errorMessage } from '#stdlib';
+import type { MachineInfo } from '../api/lab.ts';
 import { factEvent } from '../facts/facts.ts';
 import { UNCHECKED_CERTIFICATES, type StoredCertificates } from '../storage/lab-store.ts';
 import type { MachineParts } from './machine-parts.ts';
@@ -13,7 +14,7 @@ export interface Certificates {
    */
   renewObjects(): Promise<number | undefined> | undefined;
   areExpiredOn(machines: readonly PlannedMachine[]): boolean;
-  expire(): Promise<void>;
+  expire(sparesKubelets: boolean): Promise<void>;
   heal(): Promise<void>;
   /** Makes every machine check its certificates at its next boot. */
   forgetChecks(): Promise<void>;
@@ -25,6 +26,13 @@ function without<T>(record: Readonly<Record<string, T>>, name: string): Record<s
   const { [name]: _gone, ...others } = record;
   return others;
 }
+
+const CONTROL_PLANE_COMPONENTS: readonly string[] = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+
+/** Whether a machine has any of the cluster's certificates, apart from a kubelet's. */
+const hasControlPlaneCertificates = ({ roles, components, ranBefore = [] }: MachineInfo): boolean =>
+  roles.some((role) => role !== 'worker' && role !== 'host') ||
+  [...components.map(({ name }) => name), ...ranBefore].some((name) => CONTROL_PLANE_COMPONENTS.includes(name));
 
 export function createCertificates({ state, events, time, faults, roster, power, certificateChecks: checks }: MachineParts): Certificates {
   const stored = (): StoredCertificates => state.stored.certificates;
@@ -53,7 +61,7 @@ export function createCertificates({ state, events, time, faults, roster, power,
     if (power.running.get(name) !== machine) return;
     if (done) {
       const { faults: before, checkedWallMs } = stored();
-      const after = done === 'expire' ? { ...before, [name]: 'expired' as const } : without(before, name);
+      const after = done === 'renew' || done === 'heal' ? without(before, name) : { ...before, [name]: 'expired' as const };
       await save({
         faults: done === checks.pendingAction(name) ? after : before,
         checkedWallMs: isAnyClockSkewed() ? checkedWallMs : { ...checkedWallMs, [name]: time.nowMs },
@@ -65,9 +73,10 @@ export function createCertificates({ state, events, time, faults, roster, power,
       await runPendingActions(name, machine, action);
     } else if (stored().faults[name] === 'expired') inBackground(name, machine, awaitRenewal(name, machine));
   };
-  const requestOnAllMachines = async (fault: 'expiring' | 'healing'): Promise<void> => {
+  const requestOnAllMachines = async (fault: 'expiring' | 'healing', sparesKubelets = false): Promise<void> => {
     const names = state.plan.flatMap(({ name, role }) => (role === 'load-balancer' ? [] : [name]));
-    await save({ faults: Object.fromEntries(names.map((name) => [name, fault])) });
+    const affected = names.filter((name) => !sparesKubelets || hasControlPlaneCertificates(power.machine(name).info));
+    await save({ faults: { ...stored().faults, ...Object.fromEntries(affected.map((name) => [name, fault])) }, sparesKubelets });
     faults.publish();
     await Promise.all([...power.running].map(([name, machine]) => runPendingActions(name, machine)));
   };
@@ -95,9 +104,12 @@ export function createCertificates({ state, events, time, faults, roster, power,
         return undefined;
       });
     },
-    expire: () => requestOnAllMachines('expiring'),
+    expire: (sparesKubelets) => requestOnAllMachines('expiring', sparesKubelets),
     heal: () => requestOnAllMachines('healing'),
-    forgetChecks: () => state.save({ certificates: { ...UNCHECKED_CERTIFICATES, faults: stored().faults } }),
+    forgetChecks: () =>
+      state.save({
+        certificates: { ...UNCHECKED_CERTIFICATES, faults: stored().faults, sparesKubelets: stored().sparesKubelets ?? false },
+      }),
     forget: (name) => save({ faults: without(stored().faults, name), checkedWallMs: without(stored().checkedWallMs, name) }),
   };
 }

@@ -12,7 +12,7 @@ export function createMachinesApi(parts: ClusterParts): Lab['machines'] {
     remove: async (name) => removeMachine(parts, power.machine(name).planned),
     ...emittingChange(events, {
       skew: (name: string, ms: number) => skews.set(name, ms),
-      expireCertificates: () => certificates.expire(),
+      expireCertificates: (options?: { readonly kubelets?: boolean }) => certificates.expire(options?.kubelets === false),
       renewCertificates: () => certificates.heal(),
       powerOff: (name: string) => power.switchOff(name),
       powerOn: (name: string) => power.switchOn(name),

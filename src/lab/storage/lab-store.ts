@@ -23,6 +23,8 @@ export interface StoredCertificates {
   readonly objectsCheckedWallMs?: number;
   /** The progress of the fault on each machine. `expiring` and `healing` mean that the machine has yet to rewrite its certificates. */
   readonly faults: Readonly<Record<string, 'expiring' | 'expired' | 'healing'>>;
+  /** Whether the latest fault leaves the kubelets' certificates valid. */
+  readonly sparesKubelets?: boolean;
 }
 
 /** A state without any recorded check, which makes every machine check its certificates at its next boot. */

@@ -112,6 +112,7 @@ const STATE: Readonly<Record<keyof SavedState, Check>> = {
       checkedWallMs: mapOf(machineName, number),
       objectsCheckedWallMs: optional(number),
       faults: mapOf(machineName, oneOf('expiring', 'expired', 'healing')),
+      sparesKubelets: oneOf(true, false, undefined),
     }),
   ),
 };

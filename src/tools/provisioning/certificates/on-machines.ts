@@ -92,14 +92,16 @@ const expirableOn = ({ files }: Machine): CertificateFile[] => EXPIRABLE.filter(
 
 /** Applies `action` to the machine's certificate files, without syncing them. Returns the paths that changed. */
 export function rewriteCertificates(machine: Machine, signers: Signers, action: management.CertificateAction, nowMs: number): string[] {
-  const expirable = expirableOn(machine).map(({ path }) => path);
+  const expirable = expirableOn(machine)
+    .filter(({ reader }) => action !== 'expire-control-plane' || reader !== 'kubelet')
+    .map(({ path }) => path);
   const renew = renewal(nowMs);
   const policyFor =
     (path: string): Policy =>
     (certificate) => {
       if (action === 'renew' || certificate.isCa || !expirable.includes(path) || !belongsToCluster(path, certificate))
         return renew(certificate);
-      if (action === 'expire') return expiredAt(nowMs);
+      if (action !== 'heal') return expiredAt(nowMs);
       return isValidAt(certificate, nowMs) ? renew(certificate) : oneYearFrom(nowMs);
     };
   const kubelet = { certificate: textAt(machine, `${KUBELET_SERVING}.crt`), key: textAt(machine, `${KUBELET_SERVING}.key`) };
@@ -155,7 +157,7 @@ export function certificateControl({
       const wasRepaired = isRepaired();
       const changed = rewriteCertificates(machine, signersWith(authorities), action, nowMs());
       const clients = ['kube-controller-manager', 'kube-scheduler'];
-      if (action === 'expire') {
+      if (action === 'expire' || action === 'expire-control-plane') {
         unaffected = new Set(pidsOf(SERVERS));
         // Restart the client components, but not the kubelet: it reloads its certificate while running, and would exit if it started with
         // an expired one.

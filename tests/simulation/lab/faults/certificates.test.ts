@@ -1,4 +1,4 @@
-/** The faults "Expire the certificates" and "Skew the clock", and the cure that the Kubernetes documentation describes. */
+/** The faults that expire certificates or skew a clock, and the cure that the Kubernetes documentation describes. */
 // @covers src/tools/kubeadm/commands/certs.ts
 // @covers src/tools/provisioning/certificates
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -62,6 +62,19 @@ describe('with stacked etcd', () => {
     await cureByHand(student, ['control-plane']);
     await expectWorking(student, 'cured');
     await student.sh(`ssh worker-1 openssl x509 -in ${KUBELET_PEM} -noout -checkend 86400`);
+  });
+
+  it("if the kubelets' certificates stay valid, renewing and restarting the control plane is enough", async () => {
+    await student.settle(student.lab.faults.begin('expire-control-plane-certificates'));
+    expect(expiredOn(student)).toEqual(['control-plane', 'workstation']);
+    await student.simulation.run(60_000);
+    expect((await student.run('kubectl get nodes')).stderr).toContain('x509: certificate has expired or is not yet valid');
+    expect((await student.sh('ssh control-plane kubeadm certs check-expiration')).match(/<invalid>/g)).toHaveLength(11);
+    await student.sh(`ssh control-plane 'kubeadm certs renew all; ${RESTART_STATIC_PODS}'`);
+    await student.sh('ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config && sleep 2');
+    expect(expiredOn(student)).toEqual([]);
+    await student.simulation.run(120_000);
+    await expectWorking(student, 'renewed');
   });
 
   it('the fault outlives saving and loading, also on a machine that was off, and can be healed', async () => {

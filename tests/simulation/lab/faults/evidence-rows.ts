@@ -199,6 +199,16 @@ export const FAULT_ROWS: readonly Row[] = [
     ],
   },
   {
+    fault: 'expire-control-plane-certificates',
+    name: 'stops every client',
+    waitsMs: 15_000,
+    evidence: [
+      ['kubectl get nodes', /x509: certificate has expired/],
+      [SCHEDULER, /error retrieving resource lock .*x509: certificate has expired/],
+      ['ssh control-plane kubeadm certs check-expiration', /apiserver .*<invalid>/],
+    ],
+  },
+  {
     fault: 'expire-certificates',
     name: 'stops every client',
     waitsMs: 15_000,

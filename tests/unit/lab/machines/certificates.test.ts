@@ -74,6 +74,17 @@ describe('the faults', () => {
     expect(orders()).toEqual(['worker-1 heal']);
   });
 
+  it('a machine that was off spares its kubelet too, also after a reload', async () => {
+    const store = memoryStore();
+    const first = (await openOnDay(0, store)).lab;
+    for (const name of ['control-plane', 'worker-1']) await first.machines.powerOff(name);
+    await first.faults.begin('expire-control-plane-certificates');
+    const { lab, orders } = await openOnDay(1, store);
+    expect(lab.faults.list()).toMatchObject([{ machine: 'control-plane' }, { machine: 'workstation' }]);
+    for (const name of ['control-plane', 'worker-1']) await lab.machines.powerOn(name);
+    expect(orders()).toEqual(['control-plane expire-control-plane']);
+  });
+
   it('a new cluster and a removed machine leave no expired certificates behind', async () => {
     const { lab } = await openOnDay(0, memoryStore());
     await lab.machines.expireCertificates();
