@@ -3,16 +3,16 @@ import { isNotFound, type KubeObject } from '#apimachinery';
 import { resources, type Resource, type RestClient } from '#client';
 import type { Process, Program } from '#host';
 import { isIpv4Cidr } from '#stdlib';
-import { runAgent, type AgentSettings } from './agent.ts';
+import { runAgent, type AgentSettings, type PeeredPool } from './agent.ts';
 import { isHealthy, SettingsError, type Component } from './component.ts';
 import { skippedStep } from './idle-programs.ts';
-import { nodeAnnotations, type Pool } from './node-range.ts';
+import { nodeAnnotations } from './node-range.ts';
 
 const HEALTH_PORT = 9099;
 export const DEFAULT_POOL = '192.168.0.0/16';
 const POOL_NAME = 'default-ipv4-ippool';
 
-type IpPool = KubeObject & { spec?: { cidr?: string; disabled?: boolean } };
+type IpPool = KubeObject & { spec?: { cidr?: string; disabled?: boolean; vxlanMode?: string } };
 const IP_POOLS: Resource<IpPool> = { group: 'crd.projectcalico.org', version: 'v1', kind: 'IPPool', plural: 'ippools', scope: 'Cluster' };
 
 /** The variables that have an effect, or that the published manifests set to what the lab does anyway. */
@@ -38,8 +38,17 @@ function poolSpec({ env }: Process, cidr: string) {
   return { cidr, blockSize: 26, ipipMode, vxlanMode, natOutgoing: true, nodeSelector: 'all()' };
 }
 
+/**
+ * A pool's routes come from BGP, unless it uses VXLAN. Its tunnel needs no rule in a node's firewall, because Calico accepts its own
+ * IP-in-IP and VXLAN packets ahead of other programs' rules.
+ */
+const poolOf = ({ cidr, vxlanMode = 'Never' }: NonNullable<IpPool['spec']>): PeeredPool => ({
+  cidr: cidr!,
+  peering: vxlanMode === 'Never' ? { name: 'BGP', port: 179 } : undefined,
+});
+
 /** Returns the first enabled IPv4 pool, and creates one if there is none. */
-async function findPool({ process, client, telemetry }: Component): Promise<Pool | undefined> {
+async function findPool({ process, client, telemetry }: Component): Promise<PeeredPool | undefined> {
   const { env } = process;
   // With this backend, as in Canal, Calico only enforces policies.
   if (env['CALICO_NETWORKING_BACKEND'] === 'none') return undefined;
@@ -53,16 +62,16 @@ async function findPool({ process, client, telemetry }: Component): Promise<Pool
     const metadata = { name: POOL_NAME };
     await client.create(IP_POOLS, { apiVersion: 'crd.projectcalico.org/v1', kind: 'IPPool', metadata, spec: poolSpec(process, cidr) });
     telemetry.log('info', `Created default IPv4 pool (${cidr})`);
-    return { cidr };
+    return poolOf(poolSpec(process, cidr));
   }
   const cidr = pool.spec!.cidr!;
-  if (!wanted || wanted === cidr) return { cidr };
+  if (!wanted || wanted === cidr) return poolOf(pool.spec!);
   if (env['CLUSTER_TYPE']?.includes('operator') && pool.metadata.name === POOL_NAME) {
     await client.update(IP_POOLS, { ...pool, spec: poolSpec(process, wanted) });
-    return { cidr: wanted };
+    return poolOf(poolSpec(process, wanted));
   }
   telemetry.log('warning', `CALICO_IPV4POOL_CIDR has no effect, because the IPPool ${pool.metadata.name} (${cidr}) already exists`);
-  return { cidr };
+  return poolOf(pool.spec!);
 }
 
 function readSettings({ env, hostname }: Process): AgentSettings {

@@ -2,7 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import { resources, type Resource } from '#client';
 import { CNI_CONFIGURATION_PATH } from '#cni';
-import type { Files, Process, Program } from '#host';
+import type { Files, Process, Program, Tunnel } from '#host';
 import { declareFlags, errorMessage, ipv4Range, isIpv4Cidr, parseFlags } from '#stdlib';
 import { hasLabNetwork, runAgent, type AgentSettings } from './agent.ts';
 import { installPlugins } from './calico-install.ts';
@@ -48,6 +48,13 @@ function readSettingsFiles(files: Files, directory = SETTINGS_DIRECTORY): Settin
 
 const replacesProxy = (settings: Settings): boolean => ['true', 'strict', 'probe'].includes(settings.get('kube-proxy-replacement') ?? '');
 
+/** Older releases have one setting, `tunnel`, for the routing mode and the protocol. */
+function tunnelOf(settings: Settings): Tunnel | undefined {
+  const protocol = settings.get('tunnel') || settings.get('tunnel-protocol');
+  if (protocol === 'disabled' || settings.get('routing-mode') === 'native') return undefined;
+  return { protocol: 'udp', ports: [Number(settings.get('tunnel-port')) || (protocol === 'geneve' ? 6081 : 8472)] };
+}
+
 async function findPool({ client, telemetry }: Component, settings: Settings, nodeName: string): Promise<Pool | undefined> {
   const mode = settings.get('ipam') ?? 'cluster-pool';
   if (mode === 'kubernetes') return undefined;
@@ -84,6 +91,7 @@ function readSettings(process: Process): AgentSettings {
   return {
     nodeName,
     findPool: (component) => findPool(component, settings, nodeName),
+    tunnel: tunnelOf(settings),
     records: RECORDS,
     enforcesPolicies: settings.get('enable-policy') !== 'never' && settings.get('enable-k8s-networkpolicy') !== 'false',
     replacesProxy: replacesProxy(settings),

@@ -36,7 +36,9 @@ function readSettings({ env, argv, hostname, kernel }: Process): AgentSettings {
   return {
     nodeName: env['HOSTNAME'] ?? hostname,
     notice: WEAVE_NOTICE,
-    findPool: () => Promise.resolve({ cidr }),
+    findPool: () => Promise.resolve({ cidr, peering: { name: 'Weave', port: 6783 } }),
+    // The fast datapath's port, and that of its fallback, sleeve.
+    tunnel: { protocol: 'udp', ports: [6784, 6783] },
     records: nodeAnnotations(),
     enforcesPolicies: env['EXPECT_NPC'] !== '0',
     replacesProxy: false,

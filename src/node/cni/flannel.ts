@@ -1,9 +1,19 @@
 /**
  * flanneld, flannel's daemon. It checks the node and its pod CIDR, writes subnet.env for the flannel CNI plugin, and maintains the routes
- * to other nodes. In the lab, every backend behaves like host-gw.
+ * to other nodes. In the lab, the backends differ only in what a firewall has to allow.
  */
+import type { Node } from '#api';
 import { inClusterConfig, klogTelemetry, restClient } from '#client';
-import { KERNEL_PARAMETERS, listenHttp, type Files, type FilterCondition, type FilterRule, type Process, type Program } from '#host';
+import {
+  KERNEL_PARAMETERS,
+  listenHttp,
+  type Files,
+  type FilterCondition,
+  type FilterRule,
+  type Process,
+  type Program,
+  type Tunnel,
+} from '#host';
 import { cidrContains, declareFlags, errorMessage, ipv4Range, isIpv4Cidr, parseFlags, type Flags } from '#stdlib';
 import { CNI_CONFIGURATION_DIRECTORY } from './configuration.ts';
 import { gatewayOf } from './host-local.ts';
@@ -21,7 +31,28 @@ const FLAGS = {
 interface NetConfiguration {
   readonly Network: string;
   readonly EnableNFTables?: boolean;
-  readonly Backend?: { readonly Type?: string };
+  readonly Backend?: { readonly Type?: string; readonly Port?: number; readonly ListenPort?: number; readonly DirectRouting?: boolean };
+}
+
+const backendOf = ({ Backend }: NetConfiguration): string => String(Backend?.Type ?? 'udp').toLowerCase();
+
+/** Returns the backend's tunnel. DirectRouting needs none, because the lab's machines share a subnet. */
+function tunnelOf(configuration: NetConfiguration): Tunnel | undefined {
+  const { Port, ListenPort, DirectRouting } = configuration.Backend ?? {};
+  switch (backendOf(configuration)) {
+    case 'vxlan':
+      return DirectRouting ? undefined : { protocol: 'udp', ports: [Number(Port) || 8472] };
+    case 'udp':
+      return { protocol: 'udp', ports: [Number(Port) || 8285] };
+    case 'wireguard':
+      return { protocol: 'udp', ports: [Number(ListenPort) || 51_820] };
+    case 'ipip':
+      return DirectRouting ? undefined : { protocol: 'ipencap', ports: [0] };
+    case 'ipsec':
+      return { protocol: 'esp', ports: [0] };
+    default:
+      return undefined;
+  }
 }
 
 /**
@@ -33,7 +64,7 @@ const installsItself = (files: Files): boolean => files.stat(CNI_CONFIGURATION_D
 /** Reads net-conf.json. Throws an Error with flannel's message. */
 function readNetConfiguration(files: Files, path: string): NetConfiguration {
   if (!files.stat(path)) {
-    if (installsItself(files)) return { Network: '0.0.0.0/0' };
+    if (installsItself(files)) return { Network: '0.0.0.0/0', Backend: { Type: 'host-gw' } };
     throw new Error(`Failed to create SubnetManager: failed to read net conf: open ${path}: no such file or directory`);
   }
   try {
@@ -47,15 +78,15 @@ function readNetConfiguration(files: Files, path: string): NetConfiguration {
 }
 
 /** Throws an Error with flannel's text if it can't run on this node. */
-function checkNode({ kernel, network, distribution }: Process, flags: Flags, { EnableNFTables, Backend }: NetConfiguration): void {
+function checkNode({ kernel, network, distribution }: Process, flags: Flags, configuration: NetConfiguration): void {
   if (!kernel) throw new Error('Error registering network: operation not permitted');
   const { bridgeFilter } = KERNEL_PARAMETERS;
-  if (!EnableNFTables && !kernel.root.stat(bridgeFilter))
+  if (!configuration.EnableNFTables && !kernel.root.stat(bridgeFilter))
     throw new Error(`Failed to check br_netfilter: stat ${bridgeFilter}: no such file or directory`);
   const device = flags.get('iface');
   if (device && ![distribution.interfaceName, ...network.addresses].includes(device))
     throw new Error(`Failed to find interface to use that matches the interfaces and/or regexes provided: ${device}`);
-  const type = String(Backend?.Type ?? 'udp').toLowerCase();
+  const type = backendOf(configuration);
   if (!BACKENDS.includes(type)) throw new Error(`Error fetching backend: unknown backend type: ${type}`);
 }
 
@@ -126,7 +157,7 @@ export const flanneld: Program = async (process) => {
   return new Promise((exit) => {
     process.onSignal('TERM', () => exit(0));
     const nodeName = (): string => process.env['NODE_NAME'] ?? process.hostname;
-    followNodes(process, client, nodeName, ({ metadata, spec }) => {
+    const onOwnNode = ({ metadata, spec }: Node): void => {
       if (isReady) return;
       const problem = leaseProblem(configuration.Network, metadata.name, spec?.podCIDR);
       if (problem) {
@@ -135,6 +166,7 @@ export const flanneld: Program = async (process) => {
       }
       telemetry.log('info', `Wrote subnet file to ${useLease(process, flags, configuration, spec!.podCIDR!)}`);
       isReady = true;
-    });
+    };
+    followNodes(process, client, nodeName, onOwnNode, { tunnel: tunnelOf(configuration) });
   });
 };

@@ -5,6 +5,6 @@
 export { bridgeNetwork } from './bridge.ts';
 export { CNI_CONFIGURATION_PATH } from './configuration.ts';
 export { flanneld, keepForwardRules } from './flannel.ts';
-export { followNodes, nodeNetwork } from './node-network.ts';
+export { addressOf, followNodes, nodeNetwork } from './node-network.ts';
 export { AGENT_PLUGINS } from './plugins.ts';
 export { enforcePolicies } from './policy-agent.ts';

@@ -1,5 +1,6 @@
 /** The packets that network stacks exchange: TCP and TLS events as plain objects. A frame wraps a packet on a link between machines. */
 import type { TlsVersion, Address, Message, SessionEnd, SessionLimits, TlsProblem, Visit } from './network.ts';
+import type { Route } from './routes.ts';
 
 /** Identifies a connection end within its machine. */
 export type EndId = number;
@@ -121,6 +122,8 @@ export interface Flow {
   readonly local: Endpoint;
   readonly remote: Endpoint;
   readonly isMarked?: boolean;
+  /** The route to the other machine, if the flow passes through its tunnel. */
+  readonly tunnelRoute?: Route | undefined;
 }
 
 /** A node's rule for a Service port: what a client from outside dials, and the backends' addresses. */

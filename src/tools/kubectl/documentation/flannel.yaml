@@ -46,7 +46,7 @@ data:
     {
       "Network": "10.244.0.0/16",
       "Backend": {
-        "Type": "host-gw"
+        "Type": "vxlan"
       }
     }
   # For the container runtime. The first plugin connects a new pod, and the second opens its host ports.

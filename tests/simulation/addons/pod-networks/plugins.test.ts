@@ -49,6 +49,13 @@ test('a cluster without a pod range or kube-proxy gets its network from Cilium, 
     expect(await sh('kubectl get ciliumnodes -o jsonpath={..podCIDRs[0]}')).toBe('10.0.1.0/24 10.0.2.0/24');
   });
 
+  await step("a firewall has to allow Cilium's tunnel", async () => {
+    await sh('ssh b iptables -I INPUT -p udp --dport 8472 -j DROP');
+    expect(await sh('kubectl exec client -- timeout 3 wget -qO- web 2>&1 || true')).not.toContain('nginx');
+    await sh('ssh b iptables -D INPUT 1');
+    expect(await visit()).toContain('nginx');
+  });
+
   await step('Services and policies survive a resume and a power loss', async () => {
     await settle(lab.snapshots.restore((await settle(lab.snapshots.take())).id));
     expect(await visit()).toContain('nginx');

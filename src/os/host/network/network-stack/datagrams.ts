@@ -59,7 +59,8 @@ export function createDatagrams({
             const target = isLoopback(address) ? { address: own, port: toPort } : rules.rewrite({ address, port: toPort }, 'UDP', own);
             const source = { address: own, port: bound };
             const isUseful = typeof target !== 'string' && (isLoopback(address) || !podLinks.losesReply(own, address, target));
-            if (isUseful && filter.datagram({ local: source, remote: target }, 'out', payload) !== 'accept') return space.name !== 'host';
+            const flow = isUseful && { local: source, remote: target, tunnelRoute: routing.tunnelTo(target.address) };
+            if (flow && filter.datagram(flow, 'out', payload) !== 'accept') return space.name !== 'host';
             if (isUseful && traffic.allowsDatagram('egress', source, target)) send(source, target, payload);
             return target !== 'reject';
           },
@@ -76,7 +77,8 @@ export function createDatagrams({
       const space = namespaces.at(destination.address) ?? (isBroadcast(destination.address) ? namespaces.find('host') : undefined);
       const socket = space?.sockets.get(destination.port);
       const bound = { address: space?.addresses[0] ?? destination.address, port: destination.port };
-      if (socket && filter.datagram({ local: destination, remote: source }, 'in', payload) !== 'accept') return;
+      const flow = { local: destination, remote: source, tunnelRoute: routing.tunnelFrom(machine, destination.address) };
+      if (socket && filter.datagram(flow, 'in', payload) !== 'accept') return;
       if (socket) return traffic.allowsDatagram('ingress', bound, source) ? socket.take({ from: source, payload }) : undefined;
       if (reserved.hold('UDP', bound, () => datagrams.receive(machine, packet))) return;
       if (machine === undefined || !podLinks.forwarding().isOn) return;

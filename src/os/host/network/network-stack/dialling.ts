@@ -248,7 +248,13 @@ export function createDiallers(parts: StackParts): Diallers {
         loopback && space.name === 'host'
           ? { local, remote: { address: loopback, port } }
           : { local: { ...local, address: own }, remote: by.target };
-      const path: Path = { ...ends, isMarked: by.target.mask !== undefined, holder: routing.holderOf(address), needsRoute: !options.visit };
+      const path: Path = {
+        ...ends,
+        isMarked: by.target.mask !== undefined,
+        holder: routing.holderOf(address),
+        needsRoute: !options.visit,
+        tunnelRoute: routing.tunnelTo(address),
+      };
       const verdict = parts.filter.opening(path, 'out');
       if (verdict === 'drop') return false;
       const mask = masqueradeAddressOf(parts, own, by);

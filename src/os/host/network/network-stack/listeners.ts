@@ -23,7 +23,7 @@ import { isWithinValidity, rememberSession, type ServerSession } from './tls-ses
 
 const TICKET_BYTES = 16;
 
-type Syn = Extract<Packet, { t: 'syn' }>;
+type Syn = Extract<Packet, { t: 'syn' }> & Pick<Path, 'tunnelRoute'>;
 
 /** A handshake that has sent the server's certificate and is waiting for the client's. */
 interface Accepting {
@@ -56,7 +56,14 @@ function pathOf(parts: StackParts, syn: Syn): Path {
     remote: { address: client, port: source.port },
     isMarked: mask === parts.address,
     needsRoute: !isHost && relay === undefined && mask === undefined,
+    tunnelRoute: syn.tunnelRoute,
   };
+}
+
+/** Notes the tunnel that a SYN has arrived through. Call it before a Service rule rewrites the SYN, because node ports use no tunnel. */
+function withTunnel({ routing }: StackParts, machine: Address | undefined, syn: Syn): Syn {
+  const tunnelRoute = routing.tunnelFrom(syn.relay ?? machine, syn.destination.address);
+  return tunnelRoute ? { ...syn, tunnelRoute } : syn;
 }
 
 /**
@@ -81,7 +88,7 @@ function forward(parts: StackParts, machine: Address | undefined, syn: Syn): voi
   const { from, destination, mask, relay } = syn;
   const via = routing.routeTo(destination.address);
   if (via === 'none') return transmit(machine, { t: 'unreachable', to: from });
-  whenAllowed(parts, machine, syn, () => {
+  whenAllowed(parts, machine, { ...syn, tunnelRoute: routing.tunnelTo(destination.address) }, () => {
     relaying.add(relay ?? machine, via);
     transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask && { mask }) });
   });
@@ -286,13 +293,14 @@ export function createListeners(parts: StackParts): Listeners {
     const { source, destination, from, relay } = packet;
     const gate = relay === undefined ? undefined : parts.relays.gate(relay);
     if (gate && !gate.isOpen) return gate.hold(() => onSyn(machine, packet));
-    if (machine === undefined && !packet.proxy) return admit(machine, packet);
+    if (machine === undefined && !packet.proxy) return admit(machine, withTunnel(parts, machine, packet));
     const rewritten = rules.rewrite(destination, 'TCP', source.address, packet.traceparent, packet.visit);
     if (rewritten === 'drop') return;
     if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
     // Forward only packets that come directly from a client, so that a routing loop ends at the second machine.
     const isInTransit = !namespaces.at(destination.address) && relay === undefined && parts.podLinks.forwarding().isOn;
-    if (rewritten === destination) return isInTransit ? forward(parts, machine, packet) : admit(machine, packet);
+    if (rewritten === destination)
+      return isInTransit ? forward(parts, machine, packet) : admit(machine, withTunnel(parts, machine, packet));
     if (!parts.podLinks.forwarding().isOn && rewritten.address !== parts.address) return;
     const { mask, ...backend } = rewritten;
     const onward = { ...packet, loopback: undefined, destination: backend, ...(mask && { mask }) };

@@ -1,5 +1,5 @@
 /** Sends a machine's packets through the right chain of its filter table, and tracks the state of datagram flows. */
-import type { Devices } from '../routes.ts';
+import type { Devices, Route } from '../routes.ts';
 import type { PodLinks } from '../../machine/kernel.ts';
 import {
   ECHO_PORT,
@@ -16,6 +16,8 @@ import type { Flow } from '../packets.ts';
 import { isBroadcast, isLoopback, type Namespaces } from './namespaces.ts';
 
 const DATAGRAM_FLOWS_MAX = 1_024;
+/** The kernel derives a tunnel packet's source port from the inner packet. This one stands for all of them. */
+const TUNNEL_SOURCE_PORT = 49_152;
 const HEADER_BYTES = 52;
 const SYN_BYTES = 60;
 /** The size that the counters assume for an object message, which is never serialized. */
@@ -32,6 +34,17 @@ export interface PacketFilter extends Firewall {
   passes(flow: Flow): boolean;
 }
 
+type Judge = (flow: Flow, direction: Direction, protocol: string, state: FilteredPacket['state'], bytes?: number) => FilterVerdict;
+
+/** Whether a tunnel's outer packet passes. It's always NEW, because both machines send to the tunnel's port, so none looks like a reply. */
+function passesTunnel(runChain: Judge, own: Address, { via, tunnel }: Route, direction: Direction, bytes?: number): boolean {
+  return tunnel!.ports.some((port) => {
+    const [localPort, remotePort] = direction === 'in' ? [port, TUNNEL_SOURCE_PORT] : [TUNNEL_SOURCE_PORT, port];
+    const outer = { local: { address: own, port: localPort }, remote: { address: via!, port: remotePort } };
+    return runChain(outer, direction, tunnel!.protocol, 'NEW', bytes) === 'accept';
+  });
+}
+
 const sizeOf = (message: Message): number => HEADER_BYTES + (typeof message.length === 'number' ? message.length : OBJECT_BYTES);
 
 /** Creates the packet filter, with a table that accepts everything at first. */
@@ -42,7 +55,7 @@ export function createPacketFilter(namespaces: Namespaces, links: PodLinks, devi
   const datagramFlows = new Map<string, Direction | 'both'>();
   const deviceOf = (address: Address): string =>
     isLoopback(address) || namespaces.isHost(address) ? 'lo' : namespaces.at(address) ? bridgeName : interfaceName;
-  const judge = (flow: Flow, direction: Direction, protocol: string, state: FilteredPacket['state'], bytes?: number): FilterVerdict => {
+  const runChain: Judge = (flow, direction, protocol, state, bytes) => {
     const { local, remote, isMarked = false } = flow;
     const [near, far, isIn] = [deviceOf(local.address), deviceOf(remote.address), direction === 'in'];
     const isHost = near === 'lo' || isBroadcast(local.address);
@@ -59,6 +72,11 @@ export function createPacketFilter(namespaces: Namespaces, links: PodLinks, devi
       : { source: local, destination: remote, inDevice: own, outDevice: far };
     return traverse(table, !isHost ? 'FORWARD' : isIn ? 'INPUT' : 'OUTPUT', { ...ends, protocol, state, isMarked, bytes })!;
   };
+  /** A packet that is rejected outside its tunnel is just lost, because the inner connection never gets the error. */
+  const judge: Judge = (flow, direction, protocol, state, bytes) =>
+    flow.tunnelRoute && !passesTunnel(runChain, namespaces.find('host')!.addresses[0]!, flow.tunnelRoute, direction, bytes)
+      ? 'drop'
+      : runChain(flow, direction, protocol, state, bytes);
   const set = (next: FilterTable): void => {
     table = next;
     isActive = next.rules.some(({ isPassive }) => !isPassive) || next.chains.some(({ policy }) => policy === 'DROP');

@@ -2,6 +2,7 @@
  * Finds the next-hop machine for an address, from the routing table and the neighbors' announcements. Instead of ARP, a machine sends its
  * extra addresses to all others when they change, and to each machine that starts.
  */
+import { cidrContains } from '#stdlib';
 import type { ExtraAddresses } from '../../machine/kernel.ts';
 import { NetworkError, type Address, type HostNetwork, type PacketTotals } from '../network.ts';
 import type { Packet } from '../packets.ts';
@@ -34,6 +35,10 @@ export interface Routing {
    * drops them silently.
    */
   errorFor(address: Address): NetworkError | undefined;
+  /** Returns the route that leads to an address through a tunnel, if any. */
+  tunnelTo(address: Address): Route | undefined;
+  /** Returns the route whose tunnel a machine's packet has come through. Only packets for this machine's pods use one. */
+  tunnelFrom(machine: Address | undefined, destination: Address): Route | undefined;
   /** The machine that has this extra address, which may be this one. */
   holderOf(address: Address): Address | undefined;
   onAnnouncement(machine: Address, held: readonly Address[], claimed?: Address): void;
@@ -96,7 +101,7 @@ export function createRouting(
       isEdited = true;
       onChange();
     },
-    managed: () => table.filter(({ isManaged }) => isManaged).map(({ cidr, via }) => ({ cidr, via })),
+    managed: () => table.filter(({ isManaged }) => isManaged).map(({ cidr, via, tunnel }) => ({ cidr, via, ...(tunnel && { tunnel }) })),
     setManaged(routes) {
       const kept = table.filter(({ isManaged, metric, cidr }) => !isManaged && (metric || !routes.some((route) => route.cidr === cidr)));
       table = [...kept, ...routes.map((route) => ({ ...route, isManaged: true }))];
@@ -109,6 +114,8 @@ export function createRouting(
       const next = route.via ?? address;
       return namespaces.isHost(next) ? 'none' : (holderOf(next) ?? next);
     },
+    tunnelTo: (address) => table.find(({ tunnel, cidr }) => tunnel && cidrContains(cidr, address)),
+    tunnelFrom: (machine, destination) => table.find(({ tunnel, via }) => tunnel && via === machine && !namespaces.isHost(destination)),
     errorFor(address) {
       const route = bestRoute(table, address);
       // Fall back to the default route if nothing matched, because a string that isn't an IPv4 address matches no route at all.

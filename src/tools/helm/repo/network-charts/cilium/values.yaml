@@ -6,6 +6,13 @@ ipam:
     # With this default, the lab uses the range that kubeadm init was given, if there is one.
     clusterPoolIPv4PodCIDRList: ['10.0.0.0/8']
     clusterPoolIPv4MaskSize: 24
+# tunnel or native. A tunnel's UDP port has to be open on every node.
+routingMode: tunnel
+# vxlan or geneve. Their default ports are 8472 and 6081.
+tunnelProtocol: vxlan
+tunnelPort: 0
+# Older releases use this instead: vxlan, geneve or disabled.
+tunnel: ''
 # Whether the agents route Service traffic, so that the cluster doesn't need kube-proxy.
 kubeProxyReplacement: false
 # The API server's address, which Cilium needs without kube-proxy. "auto" reads it from cluster-info.

@@ -36,3 +36,25 @@ test("an ensured rule is added once with its chain, and doesn't activate the fil
   for (const place of ['first', 'last'] as const) filter.ensure([rule], place);
   expect([filter.table().rules, filter.table().chains.at(-1), filter.isActive()]).toMatchObject([[rule], { name: 'KUBE-FORWARD' }, false]);
 });
+
+test.each([
+  ['INPUT', '8472', [8472], ['drop', 'drop', 'accept']],
+  ['OUTPUT', '8472', [8472], ['drop', 'accept', 'drop']],
+  ['INPUT', '8473', [8472], ['accept', 'accept', 'accept']],
+  ['INPUT', '6784', [6784, 6783], ['accept', 'accept', 'accept']],
+])('a REJECT in %s for UDP port %s gives a tunnel on %j the verdicts %j', (chain, port, ports, verdicts) => {
+  const filter = filterWith(
+    { chain, conditions: [['ctstate', 'ESTABLISHED']], target: 'ACCEPT' },
+    {
+      chain,
+      conditions: [
+        ['p', 'udp'],
+        ['dport', port],
+      ],
+      target: 'REJECT',
+    },
+  );
+  const flow = { ...flowOf(POD), tunnelRoute: { cidr: '10.244.9.0/24', via: NEIGHBOR, tunnel: { protocol: 'udp', ports } } };
+  expect([filter.opening(flow, 'in'), filter.segment(flow, 'in', 'data'), filter.datagram(flow, 'out', 'data')]).toEqual(verdicts);
+  expect(filter.opening(flowOf(POD), 'in')).toBe('accept');
+});

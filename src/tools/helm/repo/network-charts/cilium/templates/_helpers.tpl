@@ -41,6 +41,14 @@ metadata:
 ipam: {{ .Values.ipam.mode | quote }}
 cluster-pool-ipv4-cidr: {{ $pool.clusterPoolIPv4PodCIDRList | join " " | quote }}
 cluster-pool-ipv4-mask-size: {{ $pool.clusterPoolIPv4MaskSize | quote }}
+routing-mode: {{ .Values.routingMode | quote }}
+tunnel-protocol: {{ .Values.tunnelProtocol | quote }}
+{{- with .Values.tunnelPort }}
+tunnel-port: {{ . | quote }}
+{{- end }}
+{{- with .Values.tunnel }}
+tunnel: {{ . | quote }}
+{{- end }}
 kube-proxy-replacement: {{ .Values.kubeProxyReplacement | quote }}
 enable-policy: {{ .Values.policyEnforcementMode | quote }}
 write-cni-conf-when-ready: /host/etc/cni/net.d/05-cilium.conflist
