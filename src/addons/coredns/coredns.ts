@@ -10,7 +10,7 @@ import { errorMessage, type FlagNames } from '#stdlib';
 import { cacheSettingsOf } from './cache.ts';
 import { hasPlugin, IGNORED_PLUGINS, parseCorefile, type ServerBlock } from './corefile.ts';
 import { createQueryCosts, OBJECT_BYTES, resizableMemory } from './costs.ts';
-import { createForwarder, maxConcurrentOf } from './forward.ts';
+import { checkForward, createForwarder } from './forward.ts';
 import { createLoopDetector } from './loop.ts';
 import { createDnsMetrics, exposeRuntimeMetrics, type DnsMetrics } from './metrics.ts';
 import { withPatterns, type PluginContext } from './plugins.ts';
@@ -90,7 +90,7 @@ function pluginContextOf(process: Process, names: ClusterNames, metrics: DnsMetr
   return {
     names,
     forward: createForwarder(process, metrics),
-    serversOf: () => readResolverConfiguration(files).servers,
+    serversOf: (path) => readResolverConfiguration(files, path).servers,
     linesOf: (path) => (files.stat(path)?.kind === 'file' ? files.readText(path).split('\n') : []),
   };
 }
@@ -141,7 +141,7 @@ async function blocksOf(process: Process, text: string, path: string): Promise<r
   for (const plugin of new Set(blocks.flatMap(({ plugins }) => plugins))) {
     // Parse the settings now, so that invalid ones throw before a reload replaces the running configuration.
     if (plugin.name === 'cache') cacheSettingsOf(plugin);
-    if (plugin.name === 'forward') maxConcurrentOf(plugin);
+    if (plugin.name === 'forward') checkForward(process.files, plugin);
     for (const [property = ''] of plugin.properties)
       if (IMPLEMENTED_PROPERTIES[plugin.name]?.includes(property) === false)
         await process.stdout.write(`[WARNING] plugin/${plugin.name}: ${property} has no effect in this lab\n`);

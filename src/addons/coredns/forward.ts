@@ -1,5 +1,5 @@
 /** The forward plugin's exchanges with upstream servers. It asks each one once, in order, and has no health checks. */
-import { DnsError, queryServer, type DnsAnswer, type DnsQuery, type Process } from '#host';
+import { DnsError, queryServer, type DnsAnswer, type DnsQuery, type Files, type Process } from '#host';
 import { hasPlugin, wholeNumber, type CorefilePlugin, type ServerBlock } from './corefile.ts';
 import type { DnsMetrics } from './metrics.ts';
 import { emptyAnswer, type PluginContext } from './plugins.ts';
@@ -14,9 +14,16 @@ const MESSAGES_MAX = 200;
 const BATCH_OVERLAP_MS = 100;
 
 /** Reads the forward plugin's `max_concurrent` limit, which is Infinity by default. Throws if it's invalid. */
-export function maxConcurrentOf({ properties }: CorefilePlugin): number {
+function maxConcurrentOf({ properties }: CorefilePlugin): number {
   const setting = properties.find(([name]) => name === 'max_concurrent');
   return (setting && wholeNumber('forward', setting[1] ?? '')) || Infinity;
+}
+
+/** Throws CoreDNS's error if a `forward` line is invalid, or names a file that doesn't exist. */
+export function checkForward(files: Files, plugin: CorefilePlugin): void {
+  maxConcurrentOf(plugin);
+  const missing = plugin.args.slice(1).find((target) => target.startsWith('/') && files.stat(target)?.kind !== 'file');
+  if (missing) throw new Error(`plugin/forward: not an IP address or file: "${missing}"`);
 }
 
 /** Returns a log suffix such as ` (50 queries)`, because a batch of queries is logged as one line. */

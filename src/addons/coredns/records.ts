@@ -66,7 +66,7 @@ function serviceRecords(names: ClusterNames, { name, type }: DnsQuery, service: 
       records: type === 'SRV' ? targets.map((target) => record(`0 ${Math.floor(100 / targets.length)} ${target}.`)) : [],
     };
   }
-  if (labels.length === 1 && isHeadless) {
+  if (labels.length === 1) {
     const own = ready.filter(({ endpoint }) => endpointName(endpoint) === labels[0]);
     if (own.length === 0) return nothing('NXDOMAIN');
     return {

@@ -80,8 +80,8 @@ export interface ResolverConfiguration {
 }
 
 /** Reads /etc/resolv.conf; without the file there are no servers. */
-export function readResolverConfiguration(files: Files): ResolverConfiguration {
-  const text = files.stat('/etc/resolv.conf') ? files.readText('/etc/resolv.conf') : '';
+export function readResolverConfiguration(files: Files, path = '/etc/resolv.conf'): ResolverConfiguration {
+  const text = files.stat(path) ? files.readText(path) : '';
   const servers: Address[] = [];
   let search: string[] = [];
   const options = new Map<string, number>();

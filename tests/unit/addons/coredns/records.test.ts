@@ -35,7 +35,7 @@ const names: ClusterNames = {
   domain: 'cluster.local',
   ttl: 30,
   service: (namespace, name) => (namespace === 'default' ? services[name] : undefined),
-  slices: (_namespace, name) => (name === 'headless' ? [slice] : []),
+  slices: (_namespace, name) => (name === 'headless' || name === 'web' ? [slice] : []),
   hasNamespace: (name) => name === 'default',
   reverse: (address) => (address === '10.96.0.7' ? 'web.default.svc.cluster.local' : undefined),
 };
@@ -48,6 +48,8 @@ describe('answers for the names of a cluster', () => {
     ['headless.default.svc.cluster.local', 'A', ['A 10.244.1.2', 'A 10.244.1.3']],
     ['first.headless.default.svc.cluster.local', 'A', ['A 10.244.1.3']],
     ['10-244-1-2.headless.default.svc.cluster.local', 'A', ['A 10.244.1.2']],
+    ['10-244-1-2.web.default.svc.cluster.local', 'A', ['A 10.244.1.2']],
+    ['10-244-1-4.web.default.svc.cluster.local', 'A', []],
     ['10-244-1-2.default.pod.cluster.local', 'A', ['A 10.244.1.2']],
     ['_http._tcp.web.default.svc.cluster.local', 'SRV', ['SRV 0 100 80 web.default.svc.cluster.local.']],
     [
