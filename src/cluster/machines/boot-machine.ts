@@ -3,6 +3,7 @@ import type { management } from '#contracts';
 import { type Machine, type Process, type Program, resumeNfsMounts } from '#host';
 import {
   certificateControl,
+  completeBaseSystem,
   completeKernelParameters,
   provideMachineFiles,
   provision,
@@ -142,6 +143,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   const cluster = await provision(machine, boot, kind.tools ?? TOOL_NAMES);
   if (isResumed) completeKernelParameters(machine.files, machine.facts);
   else provideMachineFiles(machine.files, boot.role, machine.facts);
+  completeBaseSystem(machine.files);
   const init = await startInit(machine);
   machine.setHeld(isResumed);
   resumeNfsMounts(init.kernel!);

@@ -3,6 +3,7 @@
  * During expansion, a word is a list of pieces. Quoted pieces are exempt from field splitting and pattern matching.
  */
 import { parse, type DoubleQuotedChild, type ExtendedGlobPart, type GlobPart, type Word, type WordPart } from 'unbash';
+import { FileError, type Files } from '#host';
 import type { Reference } from './arithmetic.ts';
 import { expandBraces } from './brace.ts';
 import { ShellError } from './control-flow.ts';
@@ -12,6 +13,7 @@ import { checkSubstitution, expandParameter, expandSimple, type WordExpansion } 
 import { arithmeticValueOf, keyOf } from './references.ts';
 import { variableText } from './state.ts';
 import type { Expander, Piece } from './running-shell.ts';
+import { entryOf } from './programs/files/attributes.ts';
 import { readDollarQuoted } from './printf.ts';
 import { isOptionOn } from './shell-options.ts';
 
@@ -36,8 +38,21 @@ function literalPieces(text: string): Piece[] {
   return pieces;
 }
 
+/** Returns a user's home directory. A user who isn't in /etc/passwd, like the workstation's, is known only from $HOME. */
+function homeOf(user: string, files: Files, ownHome: string): string | undefined {
+  try {
+    const listed = entryOf(files, '/etc/passwd', user)?.[5];
+    if (listed !== undefined) return listed;
+  } catch (error) {
+    // As in the C library, a file that can't be read lists no users.
+    if (!(error instanceof FileError)) throw error;
+  }
+  if (user === 'root') return '/root';
+  return ownHome.endsWith(`/${user}`) ? ownHome : undefined;
+}
+
 function expandTilde(text: string, expander: Expander): Piece[] | undefined {
-  const match = /^~([\w-]*|[+-])(?=\/|$)/.exec(text);
+  const match = /^~([\w.-]*|\+)(?=\/|$)/.exec(text);
   if (!match) return undefined;
   const user = match[1]!;
   const home = variableText(expander.state, 'HOME') ?? '/root';
@@ -45,8 +60,7 @@ function expandTilde(text: string, expander: Expander): Piece[] | undefined {
   if (user === '') directory = home;
   else if (user === '+') directory = expander.state.cwd;
   else if (user === '-') directory = variableText(expander.state, 'OLDPWD');
-  else if (user === 'root') directory = '/root';
-  else if (home.endsWith(`/${user}`)) directory = home;
+  else directory = homeOf(user, expander.files, home);
   if (directory === undefined) return undefined;
   return [piece(directory, true), ...literalPieces(text.slice(match[0].length))];
 }
@@ -195,7 +209,10 @@ export async function expandAssigned(word: Word, expander: Expander): Promise<st
   const withHome = (one: Piece): Piece =>
     one.quoted || one.splits
       ? one
-      : { ...one, text: one.text.replace(/(?<=:)~(?=[/:]|$)|^~(?=:)/g, () => expandTilde('~', expander)![0]!.text) };
+      : {
+          ...one,
+          text: one.text.replace(/(?<=:)~[\w.-]*(?=[/:]|$)|^~[\w.-]*(?=:)/g, (tilde) => expandTilde(tilde, expander)?.[0]!.text ?? tilde),
+        };
   return joinPieces((await piecesOf(word, expander)).map(withHome));
 }
 

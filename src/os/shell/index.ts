@@ -9,6 +9,7 @@ export { withStdinFile } from './stdin-file.ts';
 export { prepareLaunch, runProgram, spawnChild, type Launch } from './launch.ts';
 export { commandWithout, LIMITED_MIRROR_WARNING } from './programs/system/apt.ts';
 export { programsOf as mirrorProgramsOf } from './programs/system/mirror.ts';
+export { DEBIAN_GROUPS, DEBIAN_USERS } from './debian-accounts.ts';
 export { createConfirm } from './confirm.ts';
 export { OptionError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms, oldNslookup } from './programs/busybox.ts';

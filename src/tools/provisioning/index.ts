@@ -8,7 +8,7 @@ export { isValidAt } from './certificates/reissue.ts';
 export { CLOUD_MANAGER_REPOSITORY } from './cloud-manager-objects.ts';
 export { kubeadmInit } from './kubeadm-init.ts';
 export { discoverCluster } from './kubeadm-join.ts';
-export { completeKernelParameters, provideMachineFiles, provideRootKubeconfig } from './machine-files.ts';
+export { completeBaseSystem, completeKernelParameters, provideMachineFiles, provideRootKubeconfig } from './machine-files.ts';
 export { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
 export type { PlannedCluster, Provisioning } from './planned-cluster.ts';
 export { BACKENDS_FILE, provision, writeHostsAndBackends } from './provisioning.ts';

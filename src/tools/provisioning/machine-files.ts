@@ -3,7 +3,7 @@
  * settings.
  */
 import type { management } from '#contracts';
-import { FileError, KERNEL_PARAMETERS, systemUuidOf, type Files, type MachineFacts } from '#host';
+import { FileError, KERNEL_PARAMETERS, readIfFile, systemUuidOf, type Files, type MachineFacts } from '#host';
 import { writeFiles, type GeneratedFile } from '#kubeadm';
 import {
   containerdConfiguration,
@@ -18,7 +18,7 @@ import {
   staticHostname,
   swapsText,
 } from '#node-tools';
-import { applySysctlFiles } from '#shell';
+import { applySysctlFiles, DEBIAN_GROUPS, DEBIAN_USERS } from '#shell';
 import { tuningParameters } from './tuning-parameters.ts';
 
 const KIB = 1024;
@@ -123,8 +123,8 @@ const everywhere: Readonly<Record<string, string>> = {
   '/etc/profile.d/bash_completion.sh': `[ -z "\${BASH_VERSION-}" ] || ${LOAD_BASH_COMPLETION}`,
   '/usr/share/bash-completion/bash_completion': BASH_COMPLETION,
   '/etc/resolv.conf': '# The data centre has no name server; names of machines are in /etc/hosts.\n',
-  '/etc/passwd': `root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n`,
-  '/etc/group': 'root:x:0:\nsudo:x:27:\nnogroup:x:65534:\n',
+  '/etc/passwd': DEBIAN_USERS,
+  '/etc/group': DEBIAN_GROUPS,
   '/etc/fstab': '/dev/vda1 / ext4 defaults 0 1\n',
 };
 
@@ -188,6 +188,31 @@ export function provideToolFiles(files: Files, role: management.BootMessage['rol
     files.makeDirectory('/root/.ssh', { recursive: true, mode: 0o700 });
   } catch (error) {
     // Ignore a file error, such as an administrator's file being in the way. The tools have defaults, so the machine can still start.
+    if (!(error instanceof FileError)) throw error;
+  }
+}
+
+/** Adds the standard accounts to a file without `daemon`, as earlier lab versions wrote it. It skips names and IDs that are taken. */
+function addStandardAccounts(files: Files, path: string, standard: string): void {
+  const text = readIfFile(files, path);
+  if (!text?.endsWith('\n') || /^daemon:/m.test(text)) return;
+  const known = text.split('\n').map((line) => line.split(':'));
+  const missing = standard.split(/(?<=\n)/).filter((line) => {
+    const [name, , id] = line.split(':');
+    return !known.some((fields) => fields[0] === name || fields[2] === id);
+  });
+  if (missing.length > 0) files.append(path, missing.join(''));
+}
+
+/** Provides Debian's standard accounts and the link /var/run. It also runs on a resume, because earlier lab versions had neither. */
+export function completeBaseSystem(files: Files): void {
+  try {
+    addStandardAccounts(files, '/etc/passwd', DEBIAN_USERS);
+    addStandardAccounts(files, '/etc/group', DEBIAN_GROUPS);
+    for (const directory of ['/run', '/var']) files.makeDirectory(directory, { recursive: true });
+    if (!files.stat('/var/run', { follow: false })) files.symlink('/run', '/var/run');
+  } catch (error) {
+    // Ignore a file error, such as a full disk. The machine can start without these, and tries again at its next start.
     if (!(error instanceof FileError)) throw error;
   }
 }

@@ -1,9 +1,9 @@
 /** Small programs: true, false, echo, printf, pwd, yes, sync, tty, sleep, basename, dirname, hostname, uname and test. */
-import { KERNEL_PARAMETERS, readHosts, sleepOnce } from '#host';
-import type { Program } from '#host';
+import { KERNEL_PARAMETERS, readHosts, readIfFile, sleepOnce } from '#host';
+import type { Process, Program } from '#host';
 import { applet, MisuseError, UsageError } from '../applet.ts';
 import { createPace } from '../pace.ts';
-import { baseName, directoryName } from '../paths.ts';
+import { baseName, directoryName, resolvePath } from '../paths.ts';
 import { quoteForShell } from '../parameter.ts';
 import { echoText, formatPrintf } from '../printf.ts';
 import { secondsOf } from './running.ts';
@@ -103,33 +103,68 @@ export const dirname = applet({ flags: 'z', long: { zero: 'z' }, busybox: { allo
   return 0;
 });
 
-/** hostname prints the host name (-f, -s) or address (-i). With an operand, it sets the name until the next boot. */
+function setHostname({ files, kernel, peers }: Process, name: string): void {
+  if (!kernel || peers) throw new UsageError('you must be root to change the host name');
+  if (!/^[a-z\d][a-z\d.-]{0,63}$/i.test(name)) throw new UsageError('the specified hostname is invalid');
+  files.write(KERNEL_PARAMETERS.hostname, `${name}\n`);
+}
+
+/** Returns the name in the file of `hostname -F`. With -b, the machine keeps its name if the file is missing or has none. */
+function hostnameInFile({ files, cwd, hostname: current }: Process, file: string, isOptional: boolean): string {
+  const path = resolvePath(cwd, file);
+  if (!files.stat(path) && !isOptional) throw new UsageError('No such file or directory');
+  const line = /^[^#\n].*/m.exec(readIfFile(files, path) ?? '')?.[0];
+  return line?.trim() ?? (isOptional ? current : '');
+}
+
+/** Returns what hostname prints for an option, or undefined if it prints nothing. */
+function hostnameAnswer({ files, network, hostname: own }: Process, option: string | undefined): string | undefined {
+  const hosts = readHosts(files);
+  // The first name on a line of /etc/hosts is the fully qualified one, and the others are aliases.
+  const [full = own, ...others] = hosts.flatMap(([, ...names]) => (names.includes(own) ? names : []));
+  switch (option) {
+    case 'a':
+      return others.filter((name) => name !== full).join(' ');
+    case 'A':
+      return network.addresses.flatMap((address) => hosts.find(([first]) => first === address)?.[1]?.concat(' ') ?? []).join('');
+    case 'd':
+      return /\.(.*)/.exec(full)?.[1];
+    case 'f':
+      return full;
+    case 'i':
+    case 'I':
+      return network.addresses.join(' ');
+    case 's':
+      return own.split('.')[0];
+    case 'V':
+      return 'hostname 3.23';
+    default:
+      return own;
+  }
+}
+
+const HOSTNAME_OPTIONS = { fqdn: 'f', long: 'f', short: 's', domain: 'd', 'ip-address': 'i', 'all-ip-addresses': 'I', file: 'F' };
+
+/** hostname prints the host's names or addresses. With an operand or -F, it sets the name until the next boot. The lab has no NIS. */
 export const hostname = applet(
-  { flags: 'fsdiI', long: { fqdn: 'f', long: 'f', short: 's', domain: 'd', 'ip-address': 'i', 'all-ip-addresses': 'I' } },
+  {
+    flags: 'aAbdfiIsyV',
+    values: 'F',
+    long: { ...HOSTNAME_OPTIONS, alias: 'a', 'all-fqdns': 'A', boot: 'b', yp: 'y', nis: 'y', version: 'V' },
+    busybox: { flags: 'fsdiI', values: 'F', long: HOSTNAME_OPTIONS },
+  },
   async (process, options) => {
-    const { files, network } = process;
-    const [name] = options.operands;
+    const file = options.value('F');
+    const option = options.last(...'aAdfiIsyV')?.name;
+    const name = file === undefined ? options.operands[0] : hostnameInFile(process, file, options.has('b'));
+    if (option === 'y' && name !== undefined) throw new UsageError("the lab doesn't simulate NIS domains");
+    if (option === 'y') return process.stdout.write('hostname: Local domain name not set\n').then(() => 1);
     if (name !== undefined) {
-      if (!process.kernel || process.peers) throw new UsageError('you must be root to change the host name');
-      if (!/^[a-z\d][a-z\d.-]{0,63}$/i.test(name)) throw new UsageError('the specified hostname is invalid');
-      files.write(KERNEL_PARAMETERS.hostname, `${name}\n`);
+      setHostname(process, name);
       return 0;
     }
-    const names =
-      readHosts(files)
-        .map((words) => words.slice(1))
-        .find((each) => each.includes(process.hostname)) ?? [];
-    // The first name on a line of /etc/hosts is the fully qualified one.
-    const full = names[0] ?? process.hostname;
-    const answers = {
-      i: network.addresses.join(' '),
-      I: network.addresses.join(' '),
-      f: full,
-      s: process.hostname.split('.')[0],
-      d: full.split('.').slice(1).join('.'),
-    };
-    const wanted = Object.entries(answers).find(([flag]) => options.has(flag));
-    await process.stdout.write(`${wanted ? wanted[1] : process.hostname}\n`);
+    const answer = hostnameAnswer(process, option);
+    if (answer !== undefined) await process.stdout.write(`${answer}\n`);
     return 0;
   },
 );

@@ -5,9 +5,11 @@ import { directoryName } from '#shell';
 import { errorMessage } from '#stdlib';
 import { removeFile } from '../packages/contents.ts';
 import { CRI_DOCKERD_VERSION, CRIO_VERSION, DOCKER_VERSION } from '../packages/other-runtimes.ts';
+import { findAccount } from '../system/accounts.ts';
 import { setLoaded } from '../system/loaded-modules.ts';
 
 const DOCKERSHIM_SOCKET = '/run/dockershim.sock';
+const DOCKER_SOCKET = '/run/docker.sock';
 const DOCKER_SETTINGS = '/etc/docker/daemon.json';
 
 /** `prepare` returns why the daemon can't start. */
@@ -27,6 +29,13 @@ const standIn =
     return idleProgram();
   };
 
+/** Creates the file of Docker's API socket, whose permissions guides change. Nothing listens on it. */
+function provideDockerSocket(files: Files): void {
+  if (files.stat(DOCKER_SOCKET)) return;
+  files.write(DOCKER_SOCKET, '', { mode: 0o660 });
+  files.changeOwner(DOCKER_SOCKET, { uid: 0, gid: Number(findAccount(files, '/etc/group', 'docker')?.[2] ?? 0) });
+}
+
 /** Like Docker, it refuses a malformed daemon.json, loads br_netfilter and turns on forwarding. Guides for Docker rely on that. */
 export const dockerd = standIn(DOCKER_VERSION, DOCKERSHIM_SOCKET, (files) => {
   try {
@@ -34,6 +43,7 @@ export const dockerd = standIn(DOCKER_VERSION, DOCKERSHIM_SOCKET, (files) => {
   } catch (error) {
     return `unable to configure the Docker daemon with file ${DOCKER_SETTINGS}: ${errorMessage(error)}`;
   }
+  provideDockerSocket(files);
   setLoaded(files, 'br_netfilter', true);
   files.write(KERNEL_PARAMETERS.ipForward, '1\n');
   return undefined;

@@ -139,9 +139,10 @@ it('follows a guide for 1.19 with Docker, the retired repository and a v1beta2 f
 const KUBERNETES_1_29 = `echo 'deb [trusted=yes] https://pkgs.k8s.io/core:/stable:/v1.29/deb/ /' > /etc/apt/sources.list.d/k.list
 modprobe br_netfilter; sed -i 's/^#net.ipv4.ip_forward/net.ipv4.ip_forward/' /etc/sysctl.conf; sysctl -p
 apt-get update; apt-get install -y 'kubeadm=1.29.*' kubelet kubectl
-for port in ssh 6443/tcp 10250/tcp; do ufw allow $port; done; ufw --force enable`;
+for port in ssh 6443/tcp 10250/tcp 8472/udp; do ufw allow $port; done; ufw --force enable`;
 
 const CRI_DOCKERD = `apt-get install -y docker.io
+[ "$(stat -c '%a %G' /var/run/docker.sock)" = '660 docker' ]; chmod 666 /var/run/docker.sock
 VER=$(curl -s https://api.github.com/repos/Mirantis/cri-dockerd/releases/latest | grep tag_name | cut -d '"' -f 4 | sed 's/v//g')
 wget https://github.com/Mirantis/cri-dockerd/releases/download/v$VER/cri-dockerd-$VER.amd64.tgz
 tar xf cri-dockerd-$VER.amd64.tgz; mv cri-dockerd/cri-dockerd /usr/local/bin/

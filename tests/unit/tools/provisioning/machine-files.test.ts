@@ -1,12 +1,17 @@
 /** The system files that a machine gets when it boots. */
 import { expect, it } from 'vitest';
-import { provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
+import { completeBaseSystem, provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
 import { rootShell } from '../../cluster/shells/root-shell-bench.ts';
 
 it.each([
   ['. /etc/os-release; echo $ID $VERSION_ID', 'debian 12\n'],
   ['grep -c ^processor /proc/cpuinfo; nproc', '4\n4\n'],
   ['cat /proc/sys/net/ipv4/ip_forward', '1\n'],
+  ['useradd -m -G sudo,users ops && id ops', 'uid=1000(ops) gid=1000(ops) groups=1000(ops),27(sudo),100(users)\n'],
+  [
+    'useradd -d /srv/o o.ps; echo ~o.ps/.kube ~www-data ~absent/x; a=~bin/x:~sys:~absent; echo $a',
+    '/srv/o/.kube /var/www ~absent/x\n/bin/x:/dev:~absent\n',
+  ],
 ])('%s', async (line, answer) => {
   const site = await rootShell();
   expect(await site.run(line)).toBe(answer);
@@ -29,4 +34,18 @@ it("doesn't bring back a file that was deleted on a blank machine", async () => 
   for (const path of paths) files.remove(path);
   provideMachineFiles(files, 'host', facts);
   expect(paths.filter((path) => files.stat(path))).toEqual([]);
+});
+
+it("completes an earlier version's accounts once, keeps the administrator's, and links /var/run", async () => {
+  const { machine, run } = await rootShell();
+  const { files } = machine;
+  const before = 'root:x:0:\nsudo:x:27:ops\nnogroup:x:65534:\nusers:x:1000:\nteam:x:50:\n';
+  files.write('/etc/group', before);
+  completeBaseSystem(files);
+  expect(files.readText('/etc/group').startsWith(`${before}daemon:x:1:\n`)).toBe(true);
+  expect(await run("grep -E '^(sudo|users|staff|adm):' /etc/group; readlink /var/run; groupdel adm")).toBe(
+    'sudo:x:27:ops\nusers:x:1000:\nadm:x:4:\n/run\n',
+  );
+  completeBaseSystem(files);
+  expect(files.readText('/etc/group')).not.toContain('adm:');
 });

@@ -41,6 +41,16 @@ export function nameOfId(files: Files, path: string, id: number): string | undef
     .find((fields) => fields[2] === String(id))?.[0];
 }
 
+/** Looks up a name in /etc/passwd or /etc/group, and returns the entry's fields. */
+export function entryOf(files: Files, path: string, name: string): string[] | undefined {
+  if (files.stat(path)?.kind !== 'file') return undefined;
+  return files
+    .readText(path)
+    .split('\n')
+    .map((line) => line.split(':'))
+    .find((fields) => fields[0] === name);
+}
+
 export interface Owner {
   readonly uid: number;
   readonly gid: number;

@@ -1,6 +1,6 @@
 /** mount, umount, mountpoint and df, based on /proc/mounts. They're read-only, because the container runtime mounts volumes. */
 import { diskSpace, FILE_SPACE_BYTES, FileError, type Process } from '#host';
-import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
+import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { humanSize } from '../files/attributes.ts';
 import { parseCount } from '../text/arguments.ts';
@@ -98,6 +98,8 @@ function usedBytes(process: Tool, path: string, mounted: ReadonlySet<string>): n
 
 interface Row {
   readonly line: MountLine;
+  /** The operand that the row is for. */
+  readonly file?: string | undefined;
   readonly size: number;
   readonly used: number;
   readonly available: number;
@@ -110,16 +112,19 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
     mounts
       .filter((line) => path === line.path || path.startsWith(line.path === '/' ? '/' : `${line.path}/`))
       .sort((a, b) => b.path.length - a.path.length)[0];
-  const wanted = operands.length ? operands.flatMap((operand) => longest(resolvePath(process.cwd, operand)) ?? []) : shown;
+  const wanted = operands.length
+    ? operands.map((file) => ({ line: longest(resolvePath(process.cwd, file)), file }))
+    : shown.map((line) => ({ line, file: undefined }));
   const mounted = new Set(mounts.map(({ path }) => path));
   // All mounts share the machine's file space. A disk fault affects only those on the disk.
   const space = process.fileSpace();
   const disk = await diskSpace(process);
-  return wanted.flatMap((line) => {
-    if (KERNEL_MOUNTS.some(({ type }) => type === line.type)) return { line, size: 0, used: 0, available: 0 };
+  return wanted.flatMap(({ line, file }) => {
+    if (!line) return [];
+    if (KERNEL_MOUNTS.some(({ type }) => type === line.type)) return { line, file, size: 0, used: 0, available: 0 };
     const kib = /\bsize=(\d+)k/.exec(line.options)?.[1];
     if (!kib && line.type !== 'tmpfs' && !line.type.startsWith('nfs'))
-      return { line, size: FILE_SPACE_BYTES, used: disk.usedBytes, available: disk.availableBytes };
+      return { line, file, size: FILE_SPACE_BYTES, used: disk.usedBytes, available: disk.availableBytes };
     let used;
     try {
       used = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
@@ -129,7 +134,7 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
       return [];
     }
     const size = kib ? Number(kib) * 1024 : FILE_SPACE_BYTES;
-    return { line, size, used, available: Math.max(0, Math.min(size - used, space.availableBytes)) };
+    return { line, file, size, used, available: Math.max(0, Math.min(size - used, space.availableBytes)) };
   });
 }
 
@@ -157,17 +162,74 @@ function selectRows(all: readonly Row[], options: GivenOptions): Row[] {
   ];
 }
 
+/** The columns of `df --output`, in their default order, with their titles and GNU's minimum widths. */
+const DF_COLUMNS = {
+  source: ['Filesystem', 14],
+  fstype: ['Type', 4],
+  itotal: ['Inodes', 5],
+  iused: ['IUsed', 5],
+  iavail: ['IFree', 5],
+  ipcent: ['IUse%', 4],
+  size: ['Size', 5],
+  used: ['Used', 5],
+  avail: ['Avail', 5],
+  pcent: ['Use%', 4],
+  file: ['File', 0],
+  target: ['Mounted on', 0],
+} as const;
+type DfField = keyof typeof DF_COLUMNS;
+type DfCells = Partial<Record<DfField, string>>;
+
+const TEXT_FIELDS: readonly DfField[] = ['source', 'fstype', 'file', 'target'];
+const BUSYBOX_WIDTHS: Partial<Record<DfField, number>> = { source: 20, size: 9, used: 9, avail: 9 };
+
+/** Returns the columns to print. Throws MisuseError. */
+function dfFields(argv: readonly string[], options: GivenOptions): DfField[] {
+  if (!options.has('output'))
+    return ['source', ...(options.has('T') ? (['fstype'] as const) : []), 'size', 'used', 'avail', 'pcent', 'target'];
+  const rival = options.last('T', 'P')?.name;
+  if (rival) throw new MisuseError(`options -${rival} and --output are mutually exclusive`);
+  const lists = options.values('output').filter((list) => list || argv.includes('--output='));
+  const fields = lists.length > 0 ? lists.flatMap((list) => list.split(',')) : Object.keys(DF_COLUMNS);
+  for (const [at, field] of fields.entries()) {
+    if (!Object.hasOwn(DF_COLUMNS, field)) throw new MisuseError(`option --output: field '${field}' unknown`);
+    if (fields.indexOf(field) < at) throw new MisuseError(`option --output: field '${field}' used more than once`);
+  }
+  return fields as DfField[];
+}
+
+/** Lays out the rows under their titles. A missing cell is a dash, which is how df shows the inodes of a file system that has none. */
+function dfTable(fields: readonly DfField[], titles: DfCells, rows: readonly DfCells[], isBusybox: boolean): string {
+  const columns = fields.map((field, at) => {
+    const [title, gnuWidth] = DF_COLUMNS[field];
+    const cells = [titles[field] ?? title, ...rows.map((row) => row[field] ?? '-')];
+    const width = Math.max((isBusybox && BUSYBOX_WIDTHS[field]) || gnuWidth, ...cells.map((cell) => cell.length));
+    if (!TEXT_FIELDS.includes(field)) return cells.map((cell) => cell.padStart(width));
+    return at === fields.length - 1 ? cells : cells.map((cell) => cell.padEnd(width));
+  });
+  return columns[0]!.map((_, line) => `${columns.map((cells) => cells[line]).join(' ')}\n`).join('');
+}
+
+const DF_OPTIONS = {
+  flags: 'haTkmPl',
+  values: 'txB',
+  unsupported: 'i',
+  long: { 'human-readable': 'h', 'print-type': 'T', all: 'a', total: 'total', type: 't', 'exclude-type': 'x' },
+};
+
 export const df = applet(
   {
-    flags: 'haTkmPl',
-    values: 'txB',
-    unsupported: 'i',
-    long: { 'human-readable': 'h', 'print-type': 'T', all: 'a', total: 'total', type: 't', 'exclude-type': 'x' },
+    ...DF_OPTIONS,
+    long: { ...DF_OPTIONS.long, 'block-size': 'B', local: 'l', portability: 'P' },
+    longOptionalValues: ['output'],
+    busybox: DF_OPTIONS,
   },
   async (process, options) => {
+    const { isBusybox = false } = process;
+    const fields = dfFields(process.argv, options);
     const missing = options.operands.filter((operand) => !process.files.stat(resolvePath(process.cwd, operand)));
     for (const operand of missing)
-      await process.stderr.write(`df: ${operand}: ${process.isBusybox ? "can't find mount point" : 'No such file or directory'}\n`);
+      await process.stderr.write(`df: ${operand}: ${isBusybox ? "can't find mount point" : 'No such file or directory'}\n`);
     const all = await rowsOf(
       process,
       options.operands.filter((operand) => !missing.includes(operand)),
@@ -182,33 +244,25 @@ export const df = applet(
       min: 1,
       hasUnits: true,
     });
-    const show = (bytes: number): string => (isHuman ? humanSize(bytes, process.isBusybox) : String(Math.ceil(bytes / blockBytes)) + unit);
-    const title = isHuman
-      ? ['Size', 'Used', process.isBusybox ? 'Available' : 'Avail']
-      : [`${unit && 1}${blockName}-blocks`, 'Used', 'Available'];
-    const cells = rows.map(({ line, size, used, available }) => [
-      line.device,
-      ...(options.has('T') ? [line.type] : []),
-      show(size),
-      show(used),
-      show(available - (available % 1024)),
-      `${Math.ceil((100 * used) / (used + available || 1))}%`,
-      line.path,
-    ]);
-    const table = [
-      ['Filesystem', ...(options.has('T') ? ['Type'] : []), ...title, options.has('P') && !isHuman ? 'Capacity' : 'Use%', 'Mounted on'],
-      ...cells,
-    ];
+    const show = (bytes: number): string => (isHuman ? humanSize(bytes, isBusybox) : String(Math.ceil(bytes / blockBytes)) + unit);
+    const titles: DfCells = {
+      ...(!isHuman && { size: `${unit && 1}${blockName}-blocks` }),
+      ...((isBusybox || !(isHuman || options.has('output'))) && { avail: 'Available' }),
+      ...(!isHuman && options.has('P') && { pcent: 'Capacity' }),
+    };
+    const cells = rows.map(({ line, file = '-', size, used, available }) => ({
+      source: line.device,
+      fstype: line.type,
+      size: show(size),
+      used: show(used),
+      avail: show(available - (available % 1024)),
+      pcent: `${Math.ceil((100 * used) / (used + available || 1))}%`,
+      file,
+      // Without a source column, this one names the row of --total.
+      target: line.path === '-' && !fields.includes('source') ? 'total' : line.path,
+    }));
     if (options.operands.length && cells.length === 0) return 1;
-    const fixed = process.isBusybox ? [20, 9, 9, 9, 4] : [14, 5, 5, 5, 4];
-    const leading = options.has('T') ? 2 : 1;
-    const width = (at: number): number =>
-      Math.max(at === 0 ? fixed[0]! : at < leading ? 4 : fixed[at - leading + 1]!, ...table.map((row) => row[at]!.length));
-    const last = table[0]!.length - 1;
-    const lines = table.map((row) =>
-      row.map((cell, at) => (at === last ? cell : at < leading ? cell.padEnd(width(at)) : cell.padStart(width(at)))).join(' '),
-    );
-    await process.stdout.write(lines.map((line) => `${line}\n`).join(''));
+    await process.stdout.write(dfTable(fields, titles, cells, isBusybox));
     return missing.length ? 1 : 0;
   },
 );

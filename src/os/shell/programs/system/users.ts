@@ -4,19 +4,9 @@ import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { runProgram } from '../../launch.ts';
 import { canonicalPath, joinPath, resolvePath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
-import { identityOf, nameOfId } from '../files/attributes.ts';
+import { entryOf, identityOf, nameOfId } from '../files/attributes.ts';
 import { readReference } from '../files/modes.ts';
 import { forEachOperand, needOperands } from '../files/operands.ts';
-
-/** Looks up a name in /etc/passwd or /etc/group, and returns the entry's fields. */
-function entryOf(files: Files, path: string, name: string): string[] | undefined {
-  if (files.stat(path)?.kind !== 'file') return undefined;
-  return files
-    .readText(path)
-    .split('\n')
-    .map((line) => line.split(':'))
-    .find((fields) => fields[0] === name);
-}
 
 /** Returns the groups that list a user as a member. */
 function groupsOf(files: Files, user: string): number[] {
