@@ -79,7 +79,9 @@ export class Proposals {
     for (const [id, waiter] of this.#waiters) {
       // Stop at the first request that hasn't expired. All have the same timeout, so the remaining ones expire later.
       if (waiter.deadlineMs > nowMs) return;
-      this.settle(id, undefined, etcdError(cause(waiter.sinceMs)));
+      // etcd words a timeout only for a proposal that Raft has accepted. Otherwise it passes on its context's error.
+      const isHeld = this.#withoutLeader.has(id);
+      this.settle(id, undefined, isHeld ? new RpcError('DeadlineExceeded', 'context deadline exceeded') : etcdError(cause(waiter.sinceMs)));
     }
   }
 

@@ -30,7 +30,7 @@ describe('a cluster of three control plane nodes that loses two', () => {
       expect(await student.attempt(`${direct} create configmap lost`, 5_000)).toBeUndefined();
       const answer = await student.attempt(`${direct} create configmap lost`, 30_000);
       expect(answer).toMatchObject({ exitCode: 1 });
-      expect(answer!.stderr).toContain('etcdserver: request timed out');
+      expect(answer!.stderr).toContain('rpc error: code = DeadlineExceeded desc = context deadline exceeded');
     });
 
     await step(
@@ -38,7 +38,7 @@ describe('a cluster of three control plane nodes that loses two', () => {
       async () => {
         await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
         const answer = await student.attempt('kubectl create configmap lost', 30_000);
-        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('etcdserver: request timed out') as string });
+        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('code = DeadlineExceeded') as string });
       },
     );
 

@@ -48,12 +48,18 @@ function rethrowAsGoError(error: unknown): never {
   throw new RpcError(error.code, `rpc error: code = ${error.code} desc = ${error.message}`);
 }
 
+/** A write that has found no leader gets DeadlineExceeded from etcd itself, so it also has gRPC's prefix. */
+function rethrowWriteError(error: unknown): never {
+  if (!(error instanceof RpcError) || error.code !== 'DeadlineExceeded') return rethrowAsGoError(error);
+  throw new RpcError(error.code, `rpc error: code = ${error.code} desc = ${error.message}`);
+}
+
 export function etcdConnection(client: EtcdClient): Etcd {
   return {
     range: (request, options) => client.range(request, options).catch(rethrowAsGoError),
-    txn: (request, options) => client.txn(request, options).catch(rethrowAsGoError),
+    txn: (request, options) => client.txn(request, options).catch(rethrowWriteError),
     watch: (request, listener) => follow(client, request, listener),
-    grantLease: async (ttl) => (await client.leaseGrant({ ttl })).id,
+    grantLease: async (ttl) => (await client.leaseGrant({ ttl }).catch(rethrowWriteError)).id,
     compact: async (revision) => void (await client.compact({ revision })),
   };
 }

@@ -24,5 +24,13 @@ it("submits a waiting proposal once, and doesn't submit one that has expired", a
   controller.abort();
   proposals.settle('new', 'response');
   await settle();
-  expect(tracked.map((each) => each.outcome)).toEqual(['etcdserver: request timed out, possibly due to connection lost', 'response']);
+  expect(tracked.map((each) => each.outcome)).toEqual(['context deadline exceeded', 'response']);
+});
+
+it('names the cause when a proposal that Raft has accepted times out', async () => {
+  const proposals = new Proposals(1_000);
+  const proposal = track(proposals.propose('a', 0, () => 'accepted'));
+  proposals.expire(1_000, () => 'timeoutConnectionLost');
+  await settle();
+  expect(proposal.outcome).toBe('etcdserver: request timed out, possibly due to connection lost');
 });

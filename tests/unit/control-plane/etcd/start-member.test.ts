@@ -36,7 +36,7 @@ describe('a starting member', () => {
     bench.isolated.add('1');
     const one = (await bench.startCluster(2, { flags: ['--heartbeat-interval=200'] }))[0]!;
     await bench.clock.advance(7_000);
-    expect([one.member.hasStarted, one.logged('failed to publish')]).toEqual([false, [{ error: 'etcdserver: request timed out' }]]);
+    expect([one.member.hasStarted, one.logged('failed to publish')]).toEqual([false, [{ error: 'context deadline exceeded' }]]);
     bench.isolated.clear();
     await bench.result(one.published);
     expect(one.member.hasStarted).toBe(true);
