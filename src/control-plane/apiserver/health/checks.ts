@@ -121,14 +121,12 @@ async function runAll({ log }: HealthSources, name: string, checks: readonly Cou
       log(`${check.name} check failed: ${name}\n${problem}`);
     }
   };
-  const waiting: Promise<void>[] = [];
+  // As in the real server, the checks run one after the other. So /readyz can wait for etcd twice.
   for (const check of checks) {
     if (excluded.includes(check.name)) continue;
     const found = check.probe();
-    if (typeof found === 'object') waiting.push(found.then((problem) => count(check, problem)));
-    else count(check, found);
+    count(check, typeof found === 'object' ? await found : found);
   }
-  await Promise.all(waiting);
   if (failed.length === 0 && !query.has('verbose')) return { status: 200, headers: plainText, body: 'ok' };
   const unknown = [...new Set(excluded)].filter((each) => !checks.some((check) => check.name === each)).sort();
   const warning =

@@ -6,6 +6,8 @@ import type { Check } from './checks.ts';
 
 const PROBE_INTERVAL_MS = 1_000;
 const PROBE_TIMEOUT_MS = 2_000;
+/** A real clock moves on between two checks of one request. */
+const SHARED_MS = 1;
 
 const deadlineExceeded = (): Error => new Error('context deadline exceeded');
 
@@ -41,12 +43,17 @@ export function etcdCheck(clock: Clock, probe: () => Promise<unknown>): Check {
   return () => (Math.round(clock.monotonicMs() - probedAtMs) >= PROBE_INTERVAL_MS ? runProbe() : repeatResult());
 }
 
-/** Shares one probe among simultaneous callers, because /readyz has two etcd checks and each read needs a quorum round trip. */
+/**
+ * Shares a probe that has begun or succeeded just now, because /readyz has two etcd checks and each read needs a quorum round
+ * trip.
+ */
 export function sharedProbe(clock: Clock, probe: () => Promise<unknown>): () => Promise<unknown> {
   let last: { readonly atMs: number; readonly found: Promise<unknown> } | undefined;
   return () => {
     const atMs = clock.monotonicMs();
-    if (last?.atMs !== atMs) last = { atMs, found: probe() };
-    return last.found;
+    if (last && atMs - last.atMs < SHARED_MS) return last.found;
+    const found: Promise<unknown> = probe().then(() => (last = { atMs: clock.monotonicMs(), found }));
+    last = { atMs, found };
+    return found;
   };
 }

@@ -120,7 +120,9 @@ it.each(['freeze', 'power cut'])('ends a watch 45 s after its last data, after a
   await simulation.run(2_000);
   if (fault === 'freeze') await student.settle(lab.machines.freeze('control-plane', 'kube-apiserver'), 1_000, fault);
   else await student.powerOff('control-plane');
+  const write = start(student, 'kubectl create configmap x --server https://10.0.0.11:6443');
   await simulation.run(45_000);
+  expect(write.output).toMatch(/^error: failed to create configmap: Post "https:\S+: .*(timeout|no route to host)\n$/);
   expect(endings).toEqual([
     { seconds: 45, exitCode: 0, output: 'service/kubernetes\nstatus/<unknown>\n' },
     { seconds: 45, exitCode: 0, output: expect.any(String) as string },

@@ -106,3 +106,22 @@ describe('several API servers on one etcd', () => {
     expect(again.json.spec.ports[0].nodePort).toBe(services[0]!.json.spec.ports[0].nodePort);
   });
 });
+
+it('reads from etcd once for /readyz, but waits for each of its two checks if etcd hangs', async () => {
+  const lab = await startLab();
+  const range = lab.etcd.range.bind(lab.etcd);
+  let reads = 0;
+  let readMs = 5;
+  lab.etcd.range = async (request) => {
+    if (request.key === 'compact_rev_key') reads++;
+    await lab.clock.sleep(readMs);
+    return range(request);
+  };
+  const [healthy] = await Promise.all([lab.ask({ path: '/readyz' }), lab.clock.advance(2_000)]);
+  expect([healthy.status, reads]).toEqual([200, 1]);
+  readMs = 60_000;
+  const startMs = lab.clock.monotonicMs();
+  const failing = lab.ask({ path: '/readyz' }).then(({ status }) => [status, lab.clock.monotonicMs() - startMs]);
+  await lab.clock.advance(5_000);
+  expect(await failing).toEqual([500, 4_000]);
+});

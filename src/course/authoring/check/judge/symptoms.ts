@@ -31,7 +31,7 @@ const COMPLAINT = /error|fail|fatal|denied|invalid|unable|cannot|can't|not found
 const KINDS: readonly (readonly [Symptom['kind'], RegExp])[] = [
   [
     'no-cluster',
-    /Unable to connect to the server|connection to the server .* was refused|cluster unreachable|kubectl: (?:line \d|cannot exec)/,
+    /Unable to connect to the server|connection to the server .* was refused|failed to create \w+:? Post "|cluster unreachable|kubectl: (?:line \d|cannot exec)/,
   ],
   ['exists', /"([^"]+)" already exists|already has a value|cannot re-?use a name|: File exists|already exists and is not an empty/],
   [

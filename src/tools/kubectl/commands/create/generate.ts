@@ -1,5 +1,6 @@
 /** Shared code for the `kubectl create` subcommands (generators), which build one object from flags, send it and print the result. */
 import { StatusError, type KubeObject } from '#apimachinery';
+import { RequestError } from '#client';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, flagsExcept, outputFlags, validateFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf, printedName } from '../../discovery.ts';
@@ -84,7 +85,7 @@ export async function createWithoutPrinting(
         body: toJson(result, 0),
       });
     } catch (error) {
-      if (what !== undefined && error instanceof StatusError)
+      if (what !== undefined && (error instanceof StatusError || error instanceof RequestError))
         throw new CommandError(`failed to create ${what}${what === 'secret' ? '' : ':'} ${error.message}`);
       throw error;
     }

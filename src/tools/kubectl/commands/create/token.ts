@@ -1,6 +1,6 @@
 /** `kubectl create token` requests a ServiceAccount token from the TokenRequest API, and prints it. */
 import { StatusError, type KubeObject } from '#apimachinery';
-import { resources } from '#client';
+import { RequestError, resources } from '#client';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command } from '../../command.ts';
 import { pathOf } from '../../discovery.ts';
@@ -65,7 +65,7 @@ export const createToken: Command = {
       });
       await session.out(printer ? printer.text(answer) : `${answer.status.token}\n`);
     } catch (error) {
-      if (error instanceof StatusError) throw new CommandError(`failed to create token: ${error.message}`);
+      if (error instanceof StatusError || error instanceof RequestError) throw new CommandError(`failed to create token: ${error.message}`);
       throw error;
     }
   },
