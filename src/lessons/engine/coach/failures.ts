@@ -88,7 +88,10 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['exists', /"([^"\n]*)" already exists/],
   ['closed-port', /Failed to connect to (?:localhost|127\.0\.0\.1) port (\d+)/],
   ['refused', /\(7\) Failed to connect to \S+ port (\d+)/],
-  ['unreachable', /connection refused|was refused|Unable to connect|failed to create \w+:? Post "|no route to host|timed out|deadline exceeded|ServiceUnavailable/i],
+  [
+    'unreachable',
+    /connection refused|was refused|Unable to connect|failed to create \w+:? Post "|no route to host|timed out|deadline exceeded|ServiceUnavailable/i,
+  ],
   ['invalid', /\bis invalid\b|error (?:validating|parsing)/],
 ];
 

@@ -123,7 +123,7 @@ describe('a watch stream', () => {
     expect([stream.served.outcome, one.watch.watchedKeys]).toEqual(['etcdserver: server stopped', []]);
   });
 
-  it('fails after more than three election timeouts without a leader, if a watch requires one', async () => {
+  it('fails after three election timeouts without a leader, if a watch requires one', async () => {
     const { bench, clock, two } = await threeMembers({ flags: ['--election-timeout=500'] });
     const streams = [true, false].map((requireLeader) => {
       const stream = open(two);
@@ -133,7 +133,7 @@ describe('a watch stream', () => {
     await clock.advance(2_000);
     bench.isolated.add('2');
     two.member.raft.campaign();
-    await clock.advance(1_999);
+    await clock.advance(1_499);
     expect(streams.map(({ served }) => served.outcome)).toEqual(['pending', 'pending']);
     await clock.advance(1);
     expect(streams.map(({ served }) => served.outcome)).toEqual(['etcdserver: no leader', 'pending']);
