@@ -34,8 +34,10 @@ const DOCKER = {
     [`${VENDOR_UNITS}/docker.socket`]: socketText('/run/docker.sock'),
   },
   unit: { name: 'docker', starts: true },
+  // The socket exists before the daemon has started, as with docker.socket.
   // Docker's containerd.io comes without the CRI plugin, which the kubelet needs here.
   setUp: `mkdir -p /etc/docker; groupadd -rf docker
+touch /run/docker.sock; chown root:docker /run/docker.sock; chmod 660 /run/docker.sock
 if grep -qs '^disabled_plugins = ."cri".' /etc/containerd/config.toml; then
   sed -i 's/^disabled_plugins/#&/' /etc/containerd/config.toml; systemctl restart containerd
 fi`,

@@ -29,7 +29,7 @@ const standIn =
     return idleProgram();
   };
 
-/** Creates the file of Docker's API socket, whose permissions guides change. Nothing listens on it. */
+/** Restores the file of Docker's API socket after a boot. Guides change its permissions, but nothing listens on it. */
 function provideDockerSocket(files: Files): void {
   if (files.stat(DOCKER_SOCKET)) return;
   files.write(DOCKER_SOCKET, '', { mode: 0o660 });
