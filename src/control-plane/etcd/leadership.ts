@@ -39,7 +39,7 @@ export class Leadership {
     if (leader === this.#lastLeader && role === this.#lastRole) return false;
     const { metrics, telemetry, settings, raft } = this.member;
     if (role !== this.#lastRole) telemetry.log('info', `${settings.memberId} became ${role} at term ${raft.term}`);
-    if (leader !== this.#lastLeader) this.#logLeaderChange(role);
+    if (leader !== this.#lastLeader) this.#logLeaderChange();
     if (leader !== 0 && leader !== this.#lastLeader) {
       metrics.leaderChanges.add();
       this.onElected();
@@ -53,15 +53,12 @@ export class Leadership {
     return true;
   }
 
-  /** Logs the new leader, or the previous one if there is none now. */
-  #logLeaderChange(role: Role): void {
+  #logLeaderChange(): void {
     const { raft, telemetry, settings, leaderId } = this.member;
-    const isLost = raft.leader === 0;
-    telemetry.log('info', isLost ? 'raft.node: lost leader' : 'raft.node: elected leader', {
-      'local-member-id': settings.memberId,
-      leader: isLost ? this.#lastLeaderId : leaderId,
-      role: role === 'pre-candidate' ? 'preCandidate' : role,
-    });
+    let change = `changed leader from ${this.#lastLeaderId} to ${leaderId}`;
+    if (raft.leader === 0) change = `lost leader ${this.#lastLeaderId}`;
+    else if (this.#lastLeader === 0) change = `elected leader ${leaderId}`;
+    telemetry.log('info', `raft.node: ${settings.memberId} ${change} at term ${raft.term}`);
     this.#lastLeaderId = leaderId;
   }
 

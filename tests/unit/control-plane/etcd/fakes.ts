@@ -64,6 +64,7 @@ export function recordTelemetry() {
     facts,
     states,
     /** The fields of each log line that begins with `start`. */
+    messages: (start: string): string[] => logs.map(({ message }) => message).filter((message) => message.startsWith(start)),
     logged: (start: string): Attributes[] => logs.filter(({ message }) => message.startsWith(start)).map(({ attributes }) => attributes),
     /** The value of a series, whose name is given without `etcd_`. */
     metric(series: string): number {

@@ -11,11 +11,21 @@ it('logs and counts each new leader once', async () => {
     [1, 0, 2],
     [1, 1, 2],
   ]);
-  expect(one.logged('raft.node: elected leader')).toEqual([
-    { 'local-member-id': '1', leader: '1', role: 'leader' },
-    { 'local-member-id': '1', leader: '2', role: 'follower' },
+  expect(one.messages('raft.node')).toEqual([
+    'raft.node: 1 elected leader 1 at term 2',
+    'raft.node: 1 lost leader 1 at term 3',
+    'raft.node: 1 elected leader 2 at term 3',
   ]);
   expect([one, two].map(({ member }) => member.leadership.expiry.isPrimary)).toEqual([false, true]);
+});
+
+it('logs a changed leader if it has missed the election', async () => {
+  const { bench, clock, one, three } = await threeMembers();
+  bench.isolated.add('3');
+  await bench.result(one.member.leadership.transferTo('2'));
+  bench.isolated.delete('3');
+  await clock.advance(200);
+  expect(three.messages('raft.node').at(-1)).toBe('raft.node: 3 changed leader from 1 to 2 at term 3');
 });
 
 it('logs which leader it has lost', async () => {
@@ -23,7 +33,7 @@ it('logs which leader it has lost', async () => {
   bench.isolated.add('2');
   await clock.advance(2_000);
   expect(METRICS.map(two.metric)).toEqual([0, 0, 1]);
-  expect(two.logged('raft.node: lost leader')).toEqual([{ 'local-member-id': '2', leader: '1', role: 'preCandidate' }]);
+  expect(two.messages('raft.node')).toEqual(['raft.node: 2 elected leader 1 at term 2', 'raft.node: 2 lost leader 1 at term 2']);
 });
 
 it("doesn't log a lost leader while it campaigns for its first one", async () => {
@@ -34,9 +44,9 @@ it("doesn't log a lost leader while it campaigns for its first one", async () =>
   expect([one.member.raft.role, one.logged('raft.node')]).toEqual(['pre-candidate', []]);
 });
 
-it("logs a joining learner's leader, and its role as follower", async () => {
+it("logs a joining learner's leader", async () => {
   const { bench } = await oneMember();
-  expect((await bench.addLearner('2')).logged('raft.node')).toEqual([{ 'local-member-id': '2', leader: '1', role: 'follower' }]);
+  expect((await bench.addLearner('2')).messages('raft.node')).toEqual(['raft.node: 2 elected leader 1 at term 2']);
 });
 
 it('notices a completed transfer within half a heartbeat, and gives up on one after the request timeout', async () => {
