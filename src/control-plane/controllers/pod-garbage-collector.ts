@@ -4,7 +4,7 @@
  */
 import type { Pod } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
-import { defineController, observedGenerationOf, resources, watchObjects } from '#client';
+import { defineController, disruptionTarget, resources, watchObjects } from '#client';
 import { isNodeReady, isOutOfService, isPodTerminal } from '#rules';
 import type { ManagerController } from './manager/settings.ts';
 
@@ -61,14 +61,13 @@ export const podGarbageCollector: ManagerController = defineController({
       const { name, namespace, uid } = pod.metadata;
       try {
         if (!isPodTerminal(pod)) {
-          const observed = observedGenerationOf(settings.release, pod);
-          const condition = { type: 'DisruptionTarget', ...observed, status: 'True', reason: 'DeletionByPodGC', message };
+          const condition = message && disruptionTarget(settings.release, pod, 'DeletionByPodGC', message, clock.wallMs());
           await client.patch(
             resources.pods,
             name,
             namespace,
             'strategic',
-            { status: { phase: 'Failed', ...(message && { conditions: [condition] }) } },
+            { status: { phase: 'Failed', ...(condition && { conditions: [condition] }) } },
             { subresource: 'status' },
           );
         }

@@ -1,7 +1,7 @@
 /** taint-eviction-controller: deletes pods that don't tolerate a NoExecute taint on their node, or whose tolerationSeconds have passed. */
 import type { Pod, Taint } from '#api';
 import { asDouble, isNotFound, objectKey } from '#apimachinery';
-import { defineController, observedGenerationOf, resources, watchObjects } from '#client';
+import { defineController, disruptionTarget, resources, watchObjects } from '#client';
 import { NO_CHECKPOINT } from '#host';
 import { toleratesTaint } from '#rules';
 import type { ManagerController } from './manager/settings.ts';
@@ -41,13 +41,8 @@ export const taintEvictionController: ManagerController = defineController({
       const { name, namespace, uid } = pod.metadata;
       telemetry.log('info', `"Deleting pod" controller="taint-eviction-controller" pod="${objectKey(pod)}"`);
       events.event(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${objectKey(pod)}`);
-      const condition = {
-        type: 'DisruptionTarget',
-        ...observedGenerationOf(settings.release, pod),
-        status: 'True',
-        reason: 'DeletionByTaintManager',
-        message: 'Taint manager: deleting due to NoExecute taint',
-      };
+      const message = 'Taint manager: deleting due to NoExecute taint';
+      const condition = disruptionTarget(settings.release, pod, 'DeletionByTaintManager', message, clock.wallMs());
       try {
         await client.patch(
           resources.pods,

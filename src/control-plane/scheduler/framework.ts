@@ -84,6 +84,7 @@ export interface QueuedPod {
 export interface Handle {
   readonly release: Release;
   readonly client: RestClient;
+  readonly wallMs: () => number;
   readonly nodes: () => readonly NodeInfo[];
   readonly services: Lister<Service>;
   readonly replicasets: Lister<ReplicaSet>;

@@ -184,6 +184,7 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
       nominated: (nodeName) => nominator.podsFor(nodeName),
       storage,
       reportLimitation: (pod, message) => events.event(pod, undefined, 'Warning', 'LabLimitation', 'Scheduling', message),
+      wallMs: () => clock.wallMs(),
       preempted: (victim, by, nodeName) =>
         events.event(victim, by, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${by.metadata.uid ?? ''} on node ${nodeName}`),
     });

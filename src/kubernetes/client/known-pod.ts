@@ -3,6 +3,7 @@
  * scheduler or controller doesn't act on.
  */
 import type { Container, Pod } from '#api';
+import { formatTime, type Condition } from '#apimachinery';
 import type { Change, Release } from '#releases';
 import { allContainers, isSidecar } from '#rules';
 
@@ -49,6 +50,13 @@ export function podKnownTo(release: Release, pod: Pod): Pod {
 /** Returns the `observedGeneration` that a component adds to a pod's status or condition. A static pod has no generation. */
 export const observedGenerationOf = (release: Release, { metadata: { generation } }: Pod): { observedGeneration?: number } =>
   generation && release.has('PodObservedGenerationTracking') ? { observedGeneration: generation } : {};
+
+/** Returns the DisruptionTarget condition for a pod that is about to be deleted. If it's already true, it keeps its transition time. */
+export function disruptionTarget(release: Release, pod: Pod, reason: string, message: string, nowMs: number): Condition {
+  const old = pod.status?.conditions?.find(({ type, status }) => type === 'DisruptionTarget' && status === 'True');
+  const lastTransitionTime = old?.lastTransitionTime ?? formatTime(nowMs);
+  return { type: 'DisruptionTarget', ...observedGenerationOf(release, pod), status: 'True', reason, message, lastTransitionTime };
+}
 
 /**
  * The message of the LabLimitation Event for a pod with resource claims. The scheduler records it, or the kubelet does if the pod bypassed

@@ -1,7 +1,7 @@
 /** DefaultPreemption: if no node fits a pod, deletes lower-priority pods to make room on one. */
 import type { Pod } from '#api';
 import { isNotFound } from '#apimachinery';
-import { observedGenerationOf, resources } from '#client';
+import { disruptionTarget, resources } from '#client';
 import { fitMessage } from '../fit-message.ts';
 import { unresolvable, type Handle, type Plugin, type PluginStatus } from '../framework.ts';
 import { bestCandidate, priorityOf, selectVictims, type Candidate } from './preemption/victims.ts';
@@ -9,13 +9,8 @@ import { bestCandidate, priorityOf, selectVictims, type Candidate } from './pree
 export function defaultPreemption(handle: Handle): Plugin {
   const evict = async (victim: Pod, by: Pod, nodeName: string): Promise<void> => {
     const { name, namespace, uid } = victim.metadata;
-    const condition = {
-      type: 'DisruptionTarget',
-      ...observedGenerationOf(handle.release, victim),
-      status: 'True',
-      reason: 'PreemptionByScheduler',
-      message: `${by.spec?.schedulerName ?? 'default-scheduler'}: preempting to accommodate a higher priority pod`,
-    };
+    const message = `${by.spec?.schedulerName ?? 'default-scheduler'}: preempting to accommodate a higher priority pod`;
+    const condition = disruptionTarget(handle.release, victim, 'PreemptionByScheduler', message, handle.wallMs());
     try {
       await handle.client.patch(
         resources.pods,

@@ -30,7 +30,10 @@ describe('the controller', () => {
     await bench.clock.advance(60_000);
     const condition = { type: 'DisruptionTarget', observedGeneration: 2, status: 'True', reason: 'DeletionByPodGC' };
     expect(bench.bodyOf('patch pods/status')).toEqual({
-      status: { phase: 'Failed', conditions: [{ ...condition, message: 'PodGC: node no longer exists' }] },
+      status: {
+        phase: 'Failed',
+        conditions: [{ ...condition, message: 'PodGC: node no longer exists', lastTransitionTime: '2026-01-01T00:00:40Z' }],
+      },
     });
     expect(bench.bodyOf('delete')).toMatchObject({ gracePeriodSeconds: 0, preconditions: { uid: 'web' } });
     expect(bench.timesOf('delete')).toEqual([40_000]);

@@ -42,6 +42,7 @@ describe('the controller', () => {
     expect(bench.bodyOf('patch')).toMatchObject({
       status: { conditions: [{ type: 'DisruptionTarget', observedGeneration: 2, status: 'True', reason: 'DeletionByTaintManager' }] },
     });
+    expect(bench.bodyOf('patch')).toMatchObject({ status: { conditions: [{ lastTransitionTime: '2026-01-01T00:00:00Z' }] } });
     expect(bench.bodyOf('delete')).toMatchObject({ preconditions: { uid: 'web' } });
     expect(bench.metrics.text()).toContain('taint_eviction_controller_pod_deletions_total 1');
   });

@@ -25,6 +25,7 @@ export function storeOf(...objects: object[]) {
 export function profileOf(nodes: readonly NodeInfo[], more: object = {}, registry = plugins): Profile {
   const handle = {
     release: releaseNamed(CURRENT),
+    wallMs: () => Date.parse('2026-01-01T00:10:00Z'),
     nodes: () => nodes,
     services: storeOf(),
     replicasets: storeOf(),

@@ -38,6 +38,7 @@ it('clears less important nominations, then marks, deletes and reports the victi
     status: 'True',
     reason: 'PreemptionByScheduler',
     message: 'default-scheduler: preempting to accommodate a higher priority pod',
+    lastTransitionTime: '2026-01-01T00:10:00Z',
   };
   expect(await preempt(full('high', 10), nodes, nominated)).toMatchObject({
     nominatedNodeName: 'b',
