@@ -1,6 +1,7 @@
 /** The cluster states on which page tests check layout and wording. */
 import { CURRENT, releaseNamed } from '#releases';
 import { isSampled } from '../sample.ts';
+import { holderOf } from '../simulation/control-plane.ts';
 import { resumedCluster, type Student } from '../simulation/student.ts';
 import { SCENES, stateRecorder, type ClusterState } from './cluster-state.ts';
 
@@ -24,6 +25,16 @@ const CLUSTERS: Record<string, { controlPlanes: number; workers: number; prepare
     workers: 3,
     prepare: ({ lab, settle, powerOff }) =>
       settle(lab.machines.freeze('control-plane-1', 'kubelet')).then(() => powerOff('worker-2', 'worker-3')),
+  },
+  'two-managers': {
+    controlPlanes: 3,
+    workers: 3,
+    async prepare(student) {
+      const old = await holderOf(student, 'kube-controller-manager');
+      await student.settle(student.lab.machines.freeze(old, 'kube-controller-manager'));
+      await student.simulation.run(25_000);
+      await student.settle(student.lab.machines.thaw(old, 'kube-controller-manager'));
+    },
   },
   'mixed-versions': {
     controlPlanes: 3,

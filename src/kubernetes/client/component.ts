@@ -37,7 +37,7 @@ export interface LeaderComponent {
   readonly defaultRate: RateLimit;
   /** Called on becoming the leader. Starts the component's work and then resolves. A rejection makes the process exit with code 1. */
   readonly lead: (context: LeadingContext) => Promise<void>;
-  /** Whether to release the Lease after SIGTERM. The scheduler does, and the controller managers don't. */
+  /** Whether it handles SIGTERM, and tries to release the Lease before it exits. The scheduler does, and the controller managers don't. */
   readonly releasesLease?: boolean;
   readonly checks?: ComponentServerOptions['checks'];
 }
@@ -137,7 +137,7 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
       if (warning) telemetry.log('warning', warning);
     };
     if (!flags.on('leader-elect', true)) {
-      telemetry.facts({ leader: true });
+      telemetry.facts({ leader: true, displacedBy: '' });
       lead();
       signal.addEventListener('abort', () => resolve('released'), { once: true });
       return;
@@ -168,19 +168,21 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
         }),
         releasesOnCancel: component.releasesLease,
         onStartedLeading: lead,
-        onNewLeader: (identity) => telemetry.log('info', `new leader elected: ${identity}`),
       },
       signal,
     ).then(resolve, reject);
   });
 }
 
-/** Runs a component and returns its exit code: 0 after SIGTERM, or 1 if it fails to start or loses the Lease. */
+/** Runs a component and returns its exit code, which is 1 if it fails to start or loses the Lease. */
 export async function runLeaderComponent(process: Process, flags: Flags, component: LeaderComponent): Promise<number> {
   const telemetry = klogTelemetry(process);
   exposeProcessMetrics(process);
   const terminating = new AbortController();
-  for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
+  // The controller managers don't handle signals. A signal can't end PID 1, so in a container Go's runtime exits with 2 instead.
+  const terminatedCode = component.releasesLease ? 0 : 2;
+  if (component.releasesLease || process.pid === 1)
+    for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
     const release = configuredRelease(component.name, releaseOf(process), flags, (warning) => telemetry.log('warning', warning));
     const [path, server] = [flags.get('kubeconfig'), flags.get('master')];
@@ -210,13 +212,13 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     await serve(process, flags, component, context, configAt);
     const end = await elect(process, flags, component, context);
     if (end === 'released') {
-      telemetry.log('info', 'Requested to terminate, exiting');
-      return 0;
+      if (component.releasesLease) telemetry.log('info', 'Requested to terminate, exiting');
+      return terminatedCode;
     }
-    telemetry.log('error', 'leaderelection lost');
+    telemetry.log('error', component.name === 'kube-scheduler' ? '"Leaderelection lost"' : '"leaderelection lost"');
     return 1;
   } catch (error) {
-    if (terminating.signal.aborted) return 0;
+    if (terminating.signal.aborted) return terminatedCode;
     telemetry.log('error', `"command failed" err="${errorMessage(error)}"`);
     return 1;
   }

@@ -35,13 +35,13 @@ export interface LeaderElectionOptions {
   readonly leaseDurationMs?: number;
   readonly renewDeadlineMs?: number;
   readonly retryPeriodMs?: number;
-  /** Releases the Lease when `signal` aborts, so that a standby doesn't have to wait for it to expire. */
+  /** Releases the Lease when the election ends, so that a standby doesn't have to wait for it to expire. */
   readonly releasesOnCancel?: boolean | undefined;
   /** Records the `LeaderElection` event "x became leader". */
   readonly events?: EventRecorder;
   /** Called once, when this process holds the Lease. */
   onStartedLeading(): void;
-  /** Called whenever this process sees that the Lease has a new holder, which may be itself. */
+  /** Called when the Lease has a new holder, which may be this process. A leader hears of it only when its round of renewal ends. */
   onNewLeader?(identity: string): void;
 }
 
@@ -51,7 +51,7 @@ export const RENEW_DEADLINE_MS = 10_000;
 
 /**
  * Waits for the Lease and leads. Resolves with `lost` when the renew deadline passes, or with `released` when `signal` aborts.
- * The caller must then exit, as the real components do, so that it never acts on stale data.
+ * The caller must then exit, as the real components do. Nothing stops it from acting until then, so two leaders can overlap.
  */
 export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal): Promise<'lost' | 'released'> {
   const { clock, random, telemetry, component, name, identity, namespace = 'kube-system' } = options;
@@ -61,32 +61,36 @@ export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal)
   const lock = new LeaseLock({ ...options, namespace, leaseDurationMs, requestLimits });
   const status = telemetry.metrics.gauge('leader_election_master_status', '1 while this process holds the Lease.', ['name']);
   const report = (leader: boolean): void => {
-    telemetry.facts({ leader });
+    telemetry.facts({ leader, displacedBy: '' });
     status.set(Number(leader), name);
+  };
+  let rival = '';
+  const reportRival = (): void => {
+    const displacedBy = lock.holder === identity ? '' : lock.holder;
+    if (displacedBy !== rival) telemetry.facts({ displacedBy });
+    rival = displacedBy;
   };
   return new Promise((resolve, reject) => {
     const finish = (result: 'lost' | 'released'): void => {
       if (requests.signal.aborted) return;
       requests.abort(new Error('context canceled'));
       report(false);
-      if (result === 'lost' || !options.releasesOnCancel) return resolve(result);
+      if (!options.releasesOnCancel) return resolve(result);
       const released = lock.release().catch((error: unknown) => telemetry.log('error', `Failed to release lock: ${errorMessage(error)}`));
       resolve(released.then(() => result));
     };
     const sendResult = (request: Promise<boolean>, success: LeaderElectionEvent, failure: LeaderElectionEvent): void => {
-      const logError = (error: unknown): false => {
-        if (!requests.signal.aborted) telemetry.log('error', `error retrieving resource lock ${namespace}/${name}: ${errorMessage(error)}`);
-        return false;
+      const send = (hasSucceeded: boolean): void => {
+        if (requests.signal.aborted) return;
+        if (actor.state === 'leading') reportRival();
+        if (hasSucceeded || actor.state !== 'leading') lock.reportNewHolder();
+        actor.send(hasSucceeded ? success : failure);
       };
-      request
-        .catch(logError)
-        .then((hasSucceeded) => requests.signal.aborted || actor.send(hasSucceeded ? success : failure))
-        .catch(reject);
+      request.then(send).catch(reject);
     };
     const input: LeaseCandidate = {
       retryPeriodMs,
       renewDeadlineMs,
-      monotonicMs: () => clock.monotonicMs(),
       jitter: () => 1 + random.next() * JITTER,
       check: () => sendResult(lock.isAvailable(), { type: 'LEASE_FREE' }, { type: 'LEASE_UNAVAILABLE' }),
       acquire: () => sendResult(lock.write(), { type: 'ACQUIRED', detail: { holder: identity } }, { type: 'LEASE_UNAVAILABLE' }),
@@ -98,26 +102,21 @@ export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal)
         options.onStartedLeading();
       },
       stopLeading() {
+        lock.reportNewHolder();
         telemetry.log('info', `failed to renew lease ${namespace}/${name}: context deadline exceeded`);
         finish('lost');
       },
     };
     if (signal.aborted) return resolve('released');
     signal.addEventListener('abort', () => finish('released'), { once: true });
-    const saved = options.checkpoint?.keep('election', (): SavedLifecycle => actor.save('renewedMs'));
+    const saved = options.checkpoint?.keep('election', (): SavedLifecycle => actor.save('isRenewing'));
     const resumeFrom = saved?.state === 'leading' ? saved : undefined;
     report(resumeFrom !== undefined);
     if (!saved) telemetry.log('info', `attempting to acquire leader lease ${namespace}/${name}...`);
-    const actor = startProcessLifecycle(leaderElectionMachine, {
-      kind: 'leader-election',
-      name: component,
-      clock,
-      telemetry,
-      input,
-      resumeFrom,
-    });
-    // Resume leading only if the renew deadline hasn't passed. A leader that was frozen past it is about to lose the Lease.
-    if (resumeFrom && actor.describe().delay?.remainingMs) options.onStartedLeading();
+    const kind = 'leader-election';
+    const actor = startProcessLifecycle(leaderElectionMachine, { kind, name: component, clock, telemetry, input, resumeFrom });
     actor.send({ type: 'RETRY' });
+    // Resume leading only if the renew deadline hasn't passed. A leader that was frozen within a round is about to give up.
+    if (resumeFrom && actor.describe().delay?.remainingMs) options.onStartedLeading();
   });
 }

@@ -41,7 +41,7 @@ export function planLease(
   return { ...fresh, leaseTransitions: (old.leaseTransitions ?? 0) + 1 };
 }
 
-/** One candidate's access to the Lease. Its methods reject with the REST client's errors. */
+/** One candidate's access to the Lease. Failed requests are logged, except in `release`, which rejects. */
 export class LeaseLock {
   /** The Lease as it was last read or written. */
   lease: Lease | undefined;
@@ -58,53 +58,75 @@ export class LeaseLock {
     this.#reportedLeader = saved?.lease?.spec?.holderIdentity ?? '';
   }
 
+  /** The holder that this candidate last saw, or an empty string. */
+  get holder(): string {
+    return this.lease?.spec?.holderIdentity ?? '';
+  }
+
   /** Reads the Lease, and returns whether this candidate may write it. */
   async isAvailable(): Promise<boolean> {
     const { client, name, namespace, requestLimits } = this.options;
     try {
       this.#observe(await client.get(resources.leases, name, namespace, requestLimits));
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isNotFound(error)) return this.#fail(`error retrieving resource lock ${namespace}/${name}: ${errorMessage(error)}`);
       this.#observe(undefined);
     }
     return this.#plan() !== undefined;
   }
 
-  /** Creates or updates the Lease with this candidate as its holder, without reading it first. Returns false if another one holds it. */
-  async write(): Promise<boolean> {
-    const { client, name, namespace, requestLimits } = this.options;
-    const spec = this.#plan();
-    if (!spec) return false;
-    const lease: Lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name, namespace }, ...this.lease, spec };
-    const { leases } = resources;
-    this.#observe(await (this.lease ? client.update(leases, lease, requestLimits) : client.create(leases, lease, requestLimits)));
-    return true;
+  /** Creates or updates the Lease with this candidate as its holder, without reading it first. Returns whether that worked. */
+  write(): Promise<boolean> {
+    const problem = this.lease ? 'Failed to update lock' : 'error initially creating leader election record';
+    return this.#write((reason) => `${problem}: ${reason}`);
   }
 
-  /** Renews the Lease. The holder first tries to write without reading, and reads the Lease only if that fails. */
+  /** Renews the Lease. Until it expires, the holder first tries to write without reading, and reads the Lease only if that fails. */
   async renew(): Promise<boolean> {
-    const { identity, telemetry, requestLimits } = this.options;
-    if (this.#isObserved && this.lease?.spec?.holderIdentity === identity) {
-      try {
-        return await this.write();
-      } catch (error) {
-        if (requestLimits.signal.aborted) throw error;
-        telemetry.log('error', `Failed to update lease optimistically, falling back to slow path: ${errorMessage(error)}`);
-      }
+    const { identity, clock, leaseDurationMs, requestLimits } = this.options;
+    if (this.#isObserved && this.holder === identity && clock.monotonicMs() - this.#changedMs < leaseDurationMs) {
+      if (await this.#write((reason) => `Failed to update lock optimistically: ${reason}, falling back to slow path`)) return true;
+      if (requestLimits.signal.aborted) return false;
     }
     return (await this.isAvailable()) && this.write();
+  }
+
+  /** Calls `onNewLeader` if the holder has changed since the last call. */
+  reportNewHolder(): void {
+    if (!this.holder || this.holder === this.#reportedLeader) return;
+    this.#reportedLeader = this.holder;
+    this.options.onNewLeader?.(this.holder);
   }
 
   /** Clears the holder if it's still this candidate. It reads the Lease first, because a canceled renewal may still have been applied. */
   async release(): Promise<void> {
     const { client, name, namespace, identity, clock, requestLimits } = this.options;
-    if (this.lease?.spec?.holderIdentity !== identity) return;
+    if (this.holder !== identity) return;
     const limits = { timeoutMs: requestLimits.timeoutMs };
     const lease = await client.get(resources.leases, name, namespace, limits);
     if (lease.spec?.holderIdentity !== identity) return;
     const now = formatMicroTime(clock.wallMs());
     const spec = { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };
     await client.update(resources.leases, { ...lease, spec }, limits);
+  }
+
+  async #write(describeFailure: (reason: string) => string): Promise<boolean> {
+    const { client, name, namespace, requestLimits } = this.options;
+    const spec = this.#plan();
+    if (!spec) return false;
+    const lease: Lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name, namespace }, ...this.lease, spec };
+    const { leases } = resources;
+    try {
+      this.#observe(await (this.lease ? client.update(leases, lease, requestLimits) : client.create(leases, lease, requestLimits)));
+      return true;
+    } catch (error) {
+      return this.#fail(describeFailure(errorMessage(error)));
+    }
+  }
+
+  #fail(message: string): false {
+    if (!this.options.requestLimits.signal.aborted) this.options.telemetry.log('error', message);
+    return false;
   }
 
   #plan(): Lease['spec'] | undefined {
@@ -116,9 +138,5 @@ export class LeaseLock {
     if (!deepEqual(lease?.spec, this.lease?.spec)) this.#changedMs = this.options.clock.monotonicMs();
     this.lease = lease;
     this.#isObserved = true;
-    const holder = lease?.spec?.holderIdentity;
-    if (!holder || holder === this.#reportedLeader) return;
-    this.#reportedLeader = holder;
-    this.options.onNewLeader?.(holder);
   }
 }

@@ -1,6 +1,10 @@
 /**
  * The lifecycle of one candidate in a leader election by Lease, as in client-go's `tools/leaderelection`. The machine decides when the
  * Lease is read, taken and renewed. Polls and renewals don't change the state, so the history shows only real changes.
+ *
+ * A leader renews in rounds. A round begins one retry period after the last success, and the renew deadline counts from its beginning.
+ * Only that deadline ends the leadership, even if the Lease names another holder. So a process that was frozen between two rounds works
+ * for one more deadline when it resumes, and keeps leading if no other candidate has taken the Lease.
  */
 import { assign, raise, setup } from 'xstate';
 
@@ -14,7 +18,6 @@ export interface LeaseCandidate {
   renew(): void;
   startLeading(): void;
   stopLeading(): void;
-  monotonicMs(): number;
   /** Returns the factor that stretches a standby's retry period, so that candidates don't all poll at the same time. */
   jitter(): number;
   readonly retryPeriodMs: number;
@@ -27,7 +30,8 @@ export type LeaderElectionEvent =
 
 interface ElectionContext {
   readonly candidate: LeaseCandidate;
-  readonly renewedMs: number;
+  /** Whether a round of renewal has begun and not yet succeeded. */
+  readonly isRenewing: boolean;
 }
 
 /** The election's state machine. A process that loses the Lease exits, and the next process starts as a standby. */
@@ -36,12 +40,11 @@ export const leaderElectionMachine = setup({
   delays: {
     retryPeriod: ({ context: { candidate }, event }) =>
       candidate.retryPeriodMs * (event.type === 'LEASE_UNAVAILABLE' ? candidate.jitter() : 1),
-    renewDeadline: ({ context }) => context.candidate.renewDeadlineMs,
+    // Between rounds, this only predicts the next round's deadline. The retry is due first, even after a freeze, and replaces it.
+    renewDeadline: ({ context: { candidate, isRenewing } }) => candidate.renewDeadlineMs + (isRenewing ? 0 : candidate.retryPeriodMs),
   },
   guards: {
-    // Check the clock directly. After a freeze, an overdue retry or response arrives before the overdue deadline event, and it must not
-    // extend the leadership.
-    isWithinDeadline: ({ context: { candidate, renewedMs } }) => candidate.monotonicMs() - renewedMs < candidate.renewDeadlineMs,
+    isRenewing: ({ context }) => context.isRenewing,
   },
   actions: {
     check: ({ context }) => context.candidate.check(),
@@ -49,30 +52,33 @@ export const leaderElectionMachine = setup({
     renew: ({ context }) => context.candidate.renew(),
     startLeading: ({ context }) => context.candidate.startLeading(),
     stopLeading: ({ context }) => context.candidate.stopLeading(),
-    recordRenewal: assign({ renewedMs: ({ context }) => context.candidate.monotonicMs() }),
+    beginRound: assign({ isRenewing: true }),
+    endRound: assign({ isRenewing: false }),
     // The retry period starts when a request ends, so requests never overlap.
     scheduleRetry: raise({ type: 'RETRY' }, { id: 'retry', delay: 'retryPeriod' }),
   },
 }).createMachine({
   id: 'leader-election',
-  context: ({ input }) => ({ candidate: input, renewedMs: 0 }),
+  context: ({ input }) => ({ candidate: input, isRenewing: false }),
   initial: 'standby',
   states: {
     standby: { on: { RETRY: { actions: 'check' }, LEASE_UNAVAILABLE: { actions: 'scheduleRetry' }, LEASE_FREE: 'acquiring' } },
     acquiring: {
       entry: 'acquire',
       on: {
-        ACQUIRED: { target: 'leading', actions: ['startLeading', 'renew'] },
+        ACQUIRED: { target: 'leading', actions: ['startLeading', 'beginRound', 'renew'] },
         LEASE_UNAVAILABLE: { target: 'standby', actions: 'scheduleRetry' },
       },
     },
     leading: {
-      entry: 'recordRenewal',
       after: { renewDeadline: { target: 'lost', actions: 'stopLeading' } },
       on: {
-        RETRY: { guard: 'isWithinDeadline', actions: 'renew' },
         // Entering the state again restarts the deadline.
-        RENEWED: { guard: 'isWithinDeadline', target: 'leading', reenter: true, actions: 'scheduleRetry' },
+        RETRY: [
+          { guard: 'isRenewing', actions: 'renew' },
+          { target: 'leading', reenter: true, actions: ['beginRound', 'renew'] },
+        ],
+        RENEWED: { target: 'leading', reenter: true, actions: ['endRound', 'scheduleRetry'] },
         RENEWAL_FAILED: { actions: 'scheduleRetry' },
         EXITED: 'lost',
       },

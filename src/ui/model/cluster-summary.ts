@@ -8,6 +8,7 @@ import { topologyTexts } from '../i18n/en/topology.ts';
 import { apiEndpoint, backendsOf, balancerOn } from './api-endpoint.ts';
 import { etcdMembers } from './etcd-members.ts';
 import { componentNames, isHost, kubeconfigServer } from './machine-roles.ts';
+import { displacedBy } from './leases.ts';
 import { stateStyle } from './state-styles.ts';
 
 /** Describes a spec, such as `3 control plane nodes, stacked etcd, 3 workers`. */
@@ -67,8 +68,10 @@ export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
 export function differsOnlyInCounters(before: MachineInfo | undefined, after: MachineInfo): boolean {
   if (before?.state !== after.state || before.components.length !== after.components.length) return false;
   if (kubeconfigServer([before]) !== kubeconfigServer([after])) return false;
-  return after.components.every(({ name, state, leader, raft }, at) => {
+  return after.components.every((component, at) => {
+    const { name, state, leader, raft } = component;
     const old = before.components[at]!;
+    if (displacedBy(component) !== displacedBy(old)) return false;
     return (
       name === old.name && state === old.state && leader === old.leader && raft?.role === old.raft?.role && raft?.term === old.raft?.term
     );
@@ -196,7 +199,7 @@ export function bootWaits(machines: readonly MachineInfo[], topology: ClusterSpe
   return unready.length > 0 ? unready : [texts.rest];
 }
 
-/** Whether a scheduler or controller manager is running and holds its Lease. */
+/** Whether a scheduler or controller manager is running and acts as the leader. */
 export const isActive = (machines: Iterable<MachineInfo>, name: string): boolean =>
   [...machines].some((machine) => {
     const component = componentOf(machine, name);

@@ -4,6 +4,7 @@ import { happeningTexts } from '../i18n/en/happenings.ts';
 import { formatMessage, type MessageRef } from '../i18n/message-ref.ts';
 import { componentOf } from './cluster-summary.ts';
 import { faultText, type FaultGroup } from './fault-groups.ts';
+import { displacedBy } from './leases.ts';
 import { stateStyle, outerState } from './state-styles.ts';
 
 /**
@@ -74,6 +75,7 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
       facts.push({ lane: 'election', message: ['elected', after.name, raft.term] });
     else if (raft === undefined && old && component.leader === true && old.leader !== true)
       facts.push({ lane: 'election', message: ['holdsLease', name, after.name] });
+    if (displacedBy(component) && !displacedBy(old)) facts.push({ lane: 'election', message: ['displaced', name, after.name] });
   }
   return facts;
 }

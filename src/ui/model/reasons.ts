@@ -4,7 +4,7 @@ import { panelTexts } from '../i18n/en/panel.ts';
 import { reasonTexts } from '../i18n/en/reasons.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
-import type { LeaseView } from './leases.ts';
+import { displacedBy, type LeaseView } from './leases.ts';
 import { stateStyle, outerState } from './state-styles.ts';
 
 interface ClusterState {
@@ -36,6 +36,7 @@ export function whyComponent(name: string, machine: string, seen: ClusterState):
     return (words.states as Readonly<Record<string, string>>)[state] ?? '';
   }
   if (name === 'etcd') return whyMember(machine, seen);
+  if (displacedBy(component)) return words.lease.displaced(displacedBy(component));
   if (component.leader === undefined || !seen.lease) return '';
   if (component.leader) return words.lease.holds(`${leaseSentence(seen.lease)}.`);
   return words.lease.waits(seen.lease.machine);

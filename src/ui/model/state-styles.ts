@@ -2,6 +2,7 @@
 import type { ComponentInfo } from '#lab';
 import { stateTexts } from '../i18n/en/states.ts';
 import type { IconName } from '../components/icons.ts';
+import { displacedBy } from './leases.ts';
 
 /** `waiting` is in transition or unready, `frozen` is suspended by a signal, and `off` is stopped on purpose. */
 export type Tone = 'serving' | 'waiting' | 'frozen' | 'failed' | 'off';
@@ -64,6 +65,7 @@ export function componentLabel(component: ComponentInfo): string {
   if (style.tone !== 'serving') return style.label;
   if (component.raft) return roleLabel(component.raft.role);
   if (component.name === 'kube-scheduler' || component.name.endsWith('-controller-manager')) {
+    if (displacedBy(component)) return stateTexts().stillActive;
     if (component.leader !== undefined) return component.leader ? stateTexts().active : stateTexts().standby;
   }
   return style.label;
@@ -74,7 +76,7 @@ export function shortName(component: string): string {
   return (stateTexts().shortNames as Readonly<Record<string, string>>)[component] ?? component;
 }
 
-/** Whether a component is a serving Raft leader or Lease holder. */
+/** Whether a component is a serving Raft leader, or acts as the leader of its election by Lease. */
 export function isActiveLeader(component: ComponentInfo): boolean {
   return stateStyle(component.state).tone === 'serving' && (component.raft?.role === 'leader' || component.leader === true);
 }

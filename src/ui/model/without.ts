@@ -5,6 +5,7 @@ import type { PodObject } from './objects.ts';
 import { apiEndpoint } from './api-endpoint.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines } from './etcd-reach.ts';
+import { displacedBy } from './leases.ts';
 
 export interface ClusterState {
   readonly machines: ReadonlyMap<string, MachineInfo>;
@@ -52,7 +53,9 @@ export function describeComponentLoss(name: string, machine: string, seen: Clust
     case 'kube-controller-manager': {
       const own = words[name];
       if (others === 0) return own.only;
-      return componentOf(seen.machines.get(machine), name)?.leader === false ? own.standby : own.active;
+      const component = componentOf(seen.machines.get(machine), name);
+      if (displacedBy(component)) return words.displaced;
+      return component?.leader === false ? own.standby : own.active;
     }
     case 'kubelet':
       return seen.machines.get(machine)?.roles.includes('etcd') ? words.kubeletOfEtcd : words.kubelet;

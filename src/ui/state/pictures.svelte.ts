@@ -7,6 +7,7 @@ import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { healthyBackends } from '../model/cluster-summary.ts';
 import { decodePicture, encodePicture, type MapPicture } from '../model/map-picture.ts';
+import { displacedBy } from '../model/leases.ts';
 import { nodeStatusLabels } from '../model/objects.ts';
 import type { Views } from './context.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';
@@ -46,7 +47,7 @@ const outlineOf = ({ machines, nodes, apiPath }: LabView): string =>
     [...machines.values()].map(({ name, state, components }) => [
       name,
       state,
-      components.map((each) => [each.state, each.leader, each.raft?.role]),
+      components.map((each) => [each.state, each.leader, displacedBy(each), each.raft?.role]),
     ]),
     healthyBackends(machines.values()),
     apiPath,

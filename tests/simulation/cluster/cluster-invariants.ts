@@ -1,11 +1,14 @@
 /**
  * What must hold of a whole cluster at every moment, whatever befalls it: one etcd leader per term, commit indexes that never go back
- * in a life, one acting scheduler and one acting controller manager, each pod's container running at most once, and nobody but API servers
- * connected to etcd's client port. quota-race.ts adds that no quota is exceeded.
+ * in a life, no two schedulers or controller managers acting together for longer than a round of renewal, each pod's container running at
+ * most once, and nobody but API servers connected to etcd's client port. quota-race.ts adds that no quota is exceeded.
  */
 import type { Machine } from '#host';
 import { API_SERVER_CLIENT, clientsOn } from '../control-plane/etcd/members.ts';
 import type { Student } from '../student.ts';
+
+/** A displaced leader acts until its next round of renewal has failed, which takes the retry period and the renew deadline. */
+const OVERLAP_MAX_MS = 2_000 + 10_000;
 
 /** Thrown when a cluster breaks a promise. */
 export class BrokenPromise extends Error {
@@ -81,6 +84,8 @@ export function clusterInvariants({ simulation, lab }: Student, names: readonly 
   const members = new Map<string, KnownMember>();
   /** The process that was last seen not to lead, or to begin to lead, by machine and component; facts of a dead one stay behind it. */
   let claims = new Map<string, { pid: number; wasCleared: boolean }>();
+  /** The instances of each component that acted at the last look, and since when. */
+  const overlaps = new Map<string, { who: string; sinceMs: number }>();
   let looks = 0;
   const processOf = (machine: Machine, component: string) => machine.kernel.processes().find((process) => process.component === component);
   const factsOf = (machine: Machine, component: string) => machine.recorder.components().find(({ name }) => name === component)?.facts;
@@ -126,6 +131,13 @@ export function clusterInvariants({ simulation, lab }: Student, names: readonly 
     if (!says) claim.wasCleared = true;
     return says && claim.wasCleared && process.state === 'running' && !machine.isFrozen;
   };
+  const lookAtLeaders = (on: readonly Machine[], component: string): void => {
+    const acting = on.filter((machine) => acts(machine, component)).map(({ name }) => name);
+    const who = acting.join(' and ');
+    if (overlaps.get(component)?.who !== who) overlaps.set(component, { who, sinceMs: simulation.nowMs });
+    const forMs = simulation.nowMs - overlaps.get(component)!.sinceMs;
+    must(acting.length <= 1 || forMs <= OVERLAP_MAX_MS, () => `${who} have both acted as ${component} for ${forMs} ms`);
+  };
   const invariants: ClusterInvariants = {
     async watchFor(ms) {
       for (const untilMs = simulation.nowMs + ms; simulation.nowMs < untilMs; invariants.look())
@@ -135,6 +147,7 @@ export function clusterInvariants({ simulation, lab }: Student, names: readonly 
       const seen = structuredClone({ leaders, claims });
       return () => {
         ({ leaders, claims } = structuredClone(seen));
+        overlaps.clear();
         // A resumed member keeps its process ID, but it starts from its disk like a new one.
         for (const [life, known] of members) members.set(life, { ...known, pid: 0 });
       };
@@ -152,10 +165,7 @@ export function clusterInvariants({ simulation, lab }: Student, names: readonly 
         lookAtMember(machine);
         lookAtClients(machine);
       }
-      for (const component of ELECTED) {
-        const acting = on.filter((machine) => acts(machine, component)).map(({ name }) => name);
-        must(acting.length <= 1, () => `${acting.join(' and ')} both act as ${component}`);
-      }
+      for (const component of ELECTED) lookAtLeaders(on, component);
       const seen = new Map<string, string>();
       for (const machine of on)
         for (const container of runningContainers(machine)) {

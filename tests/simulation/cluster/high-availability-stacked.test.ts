@@ -95,7 +95,7 @@ describe('three stacked control plane nodes and three workers', () => {
       );
     });
 
-    await step('has a frozen controller manager exit when it thaws, and nothing is done twice', async () => {
+    await step('has a frozen controller manager exit after it thaws, and keeps the pods of its successor', async () => {
       const before = await holderOf(student, 'kube-controller-manager');
       const machine = student.simulation.machine(before)!;
       const [pid] = pidsOf(machine, 'kube-controller-manager');

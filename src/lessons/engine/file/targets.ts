@@ -11,7 +11,8 @@ const NOTE_LENGTH_MAX = 48;
 const SERVING = 'c.state.split(".")[0] in ["running", "ready", "serving"]';
 const machineWhere = (name: string, test: string): string =>
   `machines.filter(m, m.state == "running" && m.components.exists(c, c.name == "${name}" && ${SERVING} && ${test}))[0].name`;
-const leaseHolder = (name: string): [string, string] => [name, machineWhere(name, 'has(c.leader) && c.leader == true')];
+const HOLDS_LEASE = 'has(c.leader) && c.leader == true && !(has(c.facts) && has(c.facts.displacedBy) && c.facts.displacedBy != "")';
+const leaseHolder = (name: string): [string, string] => [name, machineWhere(name, HOLDS_LEASE)];
 const addressHolder = (name: string): [string, string] => [
   name,
   machineWhere(name, 'has(c.facts) && has(c.facts.virtualIps) && size(c.facts.virtualIps) > 0'),

@@ -198,14 +198,14 @@ class RunningLifecycle<Machine extends AnyStateMachine, Kind extends string> imp
     const { clock } = this.#options;
     const delay = { ms, endsMs: clock.monotonicMs() + ms };
     this.#delays.add(delay);
-    const forget = (): void => void this.#delays.delete(delay);
     const cancel = clock.after(ms, () => {
-      forget();
+      // After a freeze, all overdue timers fire, including one that an earlier one has just canceled.
+      if (!this.#delays.delete(delay)) return;
       this.#unprocessed.push({ type: 'DELAY_ELAPSED' });
       callback();
     });
     return () => {
-      forget();
+      this.#delays.delete(delay);
       cancel();
     };
   }

@@ -47,8 +47,10 @@ export interface Metrics {
 
 /** Live details about a component, which the cluster map shows beside its lifecycle state. */
 export interface ComponentFacts {
-  /** Whether the component is the Raft leader, or holds its leader election lease. */
+  /** Whether the component is the Raft leader, or acts as the leader of its election by Lease. */
   readonly leader?: boolean;
+  /** The other holder that a leader has seen in its Lease while it still acts, or an empty string. */
+  readonly displacedBy?: string;
   readonly raft?: {
     readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';
     readonly term: number;

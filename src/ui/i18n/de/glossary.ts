@@ -65,7 +65,7 @@ export const german: Readonly<Record<keyof typeof english, Definition>> = {
   'kustomize': [['Kustomize'], 'Ein Tool in kubectl, das gewöhnliche Manifeste ohne Templates anpasst. Ein Overlay nennt seine Änderungen an einer gemeinsamen Base.'],
   'label': [['Label'], 'Schlüssel und Wert an einem Objekt, etwa `app=web`. Selectors finden Objekte über ihre Labels.'],
   'leader': [['Leader'], 'In etcd das Member, das alle Schreibvorgänge ordnet. Bei Scheduler und Controller-Manager die Instanz, die die Lease hält.'],
-  'leader-election': [['Leader Election', 'Leader-Wahl'], 'So bestimmen Replikas, welche von ihnen führt. etcd-Member stimmen ab. Scheduler und Controller-Manager konkurrieren um eine Lease.'],
+  'leader-election': [['Leader Election', 'Leader-Wahl'], 'So bestimmen Replikas, welche von ihnen führt. etcd-Member stimmen ab. Scheduler und Controller-Manager konkurrieren um eine Lease. Nach einem Hänger kann ihr Inhaber kurz neben seinem Nachfolger arbeiten.'],
   'learner': [['Learner'], 'Ein etcd-Member, das die Daten empfängt, aber erst nach seiner Beförderung abstimmt und zum Quorum zählt.'],
   'lease': [['Lease'], 'Ein API-Objekt, das sein Inhaber ständig erneuern muss. Kubernetes nutzt Leases für Leader Election und die Heartbeats der Nodes.'],
   'linearizable': [['linearisierbares Lesen', 'linearisierbar', 'linearisierbare', 'linearisierbarer'], 'Ein Lesevorgang, der alle zuvor committeten Schreibvorgänge sieht. Das ist der Standard in etcd und braucht ein Quorum.'],

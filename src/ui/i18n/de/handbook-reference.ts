@@ -89,6 +89,10 @@ export const german: Translated<typeof english> = {
               'Die Indizes der neuesten Einträge im Raft-Log dieses Members. Einem Member im Rückstand fehlen die letzten.',
             ],
             ['Linien', 'Verbindungen: Anfragen an die API-Server und Raft zwischen den etcd-Membern.'],
+            [
+              'noch aktiv',
+              'Diese Instanz hat ihre Lease verloren, arbeitet aber noch bis zu 10 Sekunden weiter. Ihr Rand ist gestrichelt.',
+            ],
           ],
         },
       ],

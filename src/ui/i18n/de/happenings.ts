@@ -31,6 +31,7 @@ export const happenings: Catalogue['happenings'] = {
   machine: (machine, state) => `${machine} ${predicateOf(state)}`,
   component: (component, machine, state) => `${component} auf ${machine} ${predicateOf(state)}`,
   elected: (machine, term) => `etcd auf ${machine} wurde in Term ${term} zum Leader gewählt`,
+  displaced: (component, machine) => `${component} auf ${machine} hat die Lease verloren, ist aber noch aktiv`,
   holdsLease: (component, machine) => `${component} auf ${machine} hat die Lease übernommen und ist aktiv`,
   leads: (machine) => `${machine} ist etcd-Leader`,
   active: (component, machine) => `${component} aktiv auf ${machine}`,

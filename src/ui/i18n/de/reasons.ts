@@ -13,7 +13,9 @@ export const reasons: Catalogue['reasons'] = {
     noLeader: 'Dieses Member hat keinen Leader und wartet auf eine Wahl.',
   },
   lease: {
-    holds: (lease) => `Nur die Instanz mit der Lease ist aktiv, und diese hält sie: ${lease}`,
+    holds: (lease) => `Diese Instanz ist aktiv, weil sie die Lease hält: ${lease}`,
+    displaced: (machine) =>
+      `Die Lease hält jetzt die Instanz auf ${machine}, aber nichts hindert diese hier am Schreiben. Sie arbeitet weiter, bis ihre Frist zum Erneuern abläuft, und beendet sich dann.`,
     waits: (machine) => `Diese Instanz ist im Standby, weil die auf ${machine} die Lease hält. Läuft die Lease ab, kann sie übernehmen.`,
   },
   states: {

@@ -112,7 +112,7 @@ export const stateChart: Catalogue['stateChart'] = {
       leading: [
         'Leader',
         'erneuert Lease',
-        'Diese Instanz hält die Lease und erledigt die Arbeit. Jede Erneuerung setzt ihre Frist zurück.',
+        'Diese Instanz erledigt die Arbeit. Jede Erneuerung der Lease setzt ihre Frist zurück. Bis zu dieser Frist arbeitet sie weiter, auch wenn eine andere Instanz die Lease übernommen hat.',
       ],
       lost: ['Verloren', 'Prozess endet', 'Diese Instanz ist nicht mehr Leader. Sie beendet sich und startet im Standby neu.'],
     },

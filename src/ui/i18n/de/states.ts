@@ -27,6 +27,7 @@ export const states: Catalogue['states'] = {
   },
   roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', 'pre-candidate': 'Pre-Candidate', learner: 'Learner' },
   active: 'aktiv',
+  stillActive: 'noch aktiv',
   standby: 'Standby',
   shortNames: {
     'cloud-controller-manager': 'Cloud',

@@ -18,6 +18,7 @@ export const without: Catalogue['without'] = {
     apiserver: (others) =>
       `Der Load Balancer schickt Anfragen an ${others === 1 ? 'den anderen API-Server' : `die anderen ${others} API-Server`}, also funktioniert kubectl weiter.`,
     onlyApiserver: 'Kein anderer API-Server ist verfügbar, also schlagen alle API-Anfragen fehl. Pods laufen weiter.',
+    displaced: 'Ein Failover ist nicht nötig, denn eine andere Instanz hält die Lease bereits.',
     'kube-scheduler': {
       active:
         'Eine Standby-Instanz übernimmt nach etwa 15\u00a0s, nach geordnetem Stoppen früher. Bis dahin bleiben neue Pods Pending. Laufende Pods sind nicht betroffen.',

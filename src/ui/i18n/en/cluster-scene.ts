@@ -30,6 +30,9 @@ export const english = {
     noHolder: (address: string) => `No machine holds ${address}, so kubectl can't connect`,
     deadEnd: (machine: string) => `The path to the API servers ends at ${machine}`,
     split: (address: string) => `Split brain: more than one machine holds ${address}`,
+    overlap: (count: number, component: string, machine: string) =>
+      `${count} instances are active: ${component} on ${machine} has lost its Lease`,
+    displaced: (component: string, machine: string) => `${component} on ${machine} has lost its Lease, but is still active`,
     componentsAre: (component: string, machines: string, state: string) => `${component} is ${state} on ${machines}`,
     componentIs: (component: string, machine: string, state: string) => `${component} on ${machine} is ${state}`,
     componentDown: (component: string, machine: string) => `${component} on ${machine} isn't running`,

@@ -67,7 +67,7 @@ export const english = {
   'kustomize': [['Kustomize'], 'A tool in kubectl that adapts plain manifests without templates. An overlay lists its changes to a shared base.'],
   'label': [['label'], 'A key-value pair on an object, such as `app=web`. Selectors find objects by their labels.'],
   'leader': [['leader'], 'In etcd, the member that orders all writes. For the scheduler and the controller manager, the instance that holds the Lease.'],
-  'leader-election': [['leader election'], 'How replicas choose a leader. etcd members vote, while schedulers and controller managers compete for a Lease.'],
+  'leader-election': [['leader election'], 'How replicas choose a leader. etcd members vote, while schedulers and controller managers compete for a Lease. A holder that hangs can briefly work beside its successor.'],
   'learner': [['learner'], 'An etcd member that receives the data but doesn’t vote or count toward the quorum until it’s promoted.'],
   'lease': [['Lease'], 'An API object that its holder has to keep renewing. Kubernetes uses Leases for leader election and node heartbeats.'],
   'linearizable': [['linearizable read', 'linearizable'], 'A read that reflects every write committed before it. It’s etcd’s default, and it needs a quorum.'],

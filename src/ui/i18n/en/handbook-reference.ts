@@ -85,6 +85,7 @@ export const english = {
               'The indexes of the newest entries in that member’s Raft log. A member that’s behind is missing the last ones.',
             ],
             ['Lines', 'Connections: requests to the API servers, and Raft between the etcd members.'],
+            ['still active', 'This instance has lost its Lease, but works for up to 10 more seconds. Its border is dashed.'],
           ],
         },
       ],

@@ -10,6 +10,7 @@ export const english = {
   machine: (machine: string, state: string) => `${machine} ${verb(state)} ${word(state)}`,
   component: (component: string, machine: string, state: string) => `${component} on ${machine} ${verb(state)} ${word(state)}`,
   elected: (machine: string, term: number) => `etcd on ${machine} was elected leader in term ${term}`,
+  displaced: (component: string, machine: string) => `${component} on ${machine} has lost its Lease, but is still active`,
   holdsLease: (component: string, machine: string) => `${component} on ${machine} acquired the Lease and is active`,
   leads: (machine: string) => `${machine} is the etcd leader`,
   active: (component: string, machine: string) => `${component} active on ${machine}`,

@@ -13,7 +13,9 @@ export const english = {
     noLeader: 'This member has no leader and is waiting for an election.',
   },
   lease: {
-    holds: (lease: string) => `Only the instance that holds the Lease is active, and this one holds it: ${lease}`,
+    holds: (lease: string) => `This instance is active because it holds the Lease: ${lease}`,
+    displaced: (machine: string) =>
+      `The instance on ${machine} holds the Lease now, but nothing stops this one from writing. It keeps working until its renew deadline passes, and then exits.`,
     waits: (machine: string) =>
       `This instance is on standby because the one on ${machine} holds the Lease. It can take over if the Lease expires.`,
   },

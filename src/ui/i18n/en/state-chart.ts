@@ -108,7 +108,11 @@ export const english = {
         'writes the Lease',
         'The Lease is free, so this instance is trying to write its name into it. Only one candidate can succeed.',
       ],
-      leading: ['Leading', 'renews the Lease', 'This instance holds the Lease and does the work. Each renewal resets its deadline.'],
+      leading: [
+        'Leading',
+        'renews the Lease',
+        'This instance does the work. Each renewal of the Lease resets its deadline. It works until that deadline, even if another instance has taken the Lease.',
+      ],
       lost: ['Lost', 'process exits', 'This instance has lost its leadership. It exits, and then restarts as a standby.'],
     },
     'etcd-member': {

@@ -29,6 +29,8 @@ export const english = {
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', 'pre-candidate': 'pre-candidate', learner: 'learner' },
   /** The roles in a leader election. */
   active: 'active',
+  /** A leader that has lost its Lease, until it gives up. */
+  stillActive: 'still active',
   standby: 'standby',
   /** Names that fit small cards. */
   shortNames: {

@@ -19,6 +19,7 @@ export const english = {
     apiserver: (others: number) =>
       `The load balancer sends requests to the ${others === 1 ? 'other API server' : `other ${others} API servers`}, so kubectl keeps working.`,
     onlyApiserver: 'No other API server is available, so all API requests fail. Running pods keep running.',
+    displaced: 'No failover is needed, because another instance already holds the Lease.',
     'kube-scheduler': {
       active:
         'A standby takes over in about 15\u00a0s, or sooner after a graceful stop. Until then, new pods stay Pending. Running pods aren’t affected.',

@@ -30,11 +30,23 @@ describe('the leader election machine', () => {
       expect(await watcher.history(PLANE, SCHEDULER)).toEqual(['standby LEASE_FREE acquiring', 'acquiring ACQUIRED leading']);
     });
 
-    await step('loses the Lease when it is frozen past the deadline, and shows that across the restart', async () => {
+    await step('carries on after a freeze if no other candidate has taken the Lease', async () => {
       await watcher.signal('freeze', PLANE, SCHEDULER);
-      await student.simulation.run(11_000);
+      await student.simulation.run(20_000);
+      await watcher.signal('thaw', PLANE, SCHEDULER);
+      await student.simulation.run(15_000);
+      expect(await watcher.history(PLANE, SCHEDULER)).toEqual(['standby LEASE_FREE acquiring', 'acquiring ACQUIRED leading']);
+    });
+
+    await step('works for one more renew deadline if the Lease names another, and shows its loss across the restart', async () => {
+      await watcher.signal('freeze', PLANE, SCHEDULER);
+      await student.sh('kubectl run late --image=nginx:1.27 && sleep 18');
+      await student.sh(`kubectl -n kube-system patch lease ${SCHEDULER} -p '{"spec":{"holderIdentity":"another"}}'`);
       await watcher.signal('stop', PLANE, 'kubelet');
       await watcher.signal('thaw', PLANE, SCHEDULER);
+      await student.simulation.run(9_000);
+      expect([(await watcher.get(PLANE, SCHEDULER))?.state, await nodeOf('late')]).toEqual(['leading', 'worker-1']);
+      await student.simulation.run(1_500);
       expect(await watcher.shown(PLANE, SCHEDULER)).toBe('exited');
       expect((await watcher.get(PLANE, SCHEDULER))?.state).toBe('lost');
       await watcher.signal('start', PLANE, 'kubelet');

@@ -13,3 +13,13 @@ it('the scheduler releases its Lease, and the controller manager keeps it', asyn
   expect(await holderOf('kube-controller-manager')).toContain('holder=control-plane_');
   lab.close();
 });
+
+it('in their containers, the scheduler exits with 0 and the controller manager with 2', async () => {
+  const { lab, sh, settle } = await resumedCluster('lease-release', { controlPlanes: 1, workers: 1 });
+  const exitCodeOf = async (name: string): Promise<string> => {
+    await settle(lab.machines.stop('control-plane', name));
+    return sh(`sleep 5; kubectl -n kube-system get pod ${name}-control-plane -o jsonpath={..exitCode}`);
+  };
+  expect([await exitCodeOf('kube-scheduler'), await exitCodeOf('kube-controller-manager')]).toEqual(['0', '2']);
+  lab.close();
+});

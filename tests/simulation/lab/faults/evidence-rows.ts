@@ -29,8 +29,8 @@ const DIRECTLY = `kubectl --server ${SERVER} get --raw /version`;
 const NODE = 'kubectl describe node worker-1';
 const SILENT_NODE: Evidence = [NODE, /NodeStatusUnknown +Kubelet stopped posting node status/];
 const LOST_LEASE: Evidence = [
-  `ssh control-plane 'until grep -h -B1 "leaderelection lost" /var/log/pods/*scheduler*/*/*.log; do sleep 5; done'`,
-  /failed to renew lease kube-system\/kube-scheduler: context deadline exceeded\n.*leaderelection lost/,
+  `ssh control-plane 'until grep -h -B2 "Leaderelection lost" /var/log/pods/*scheduler*/*/*.log; do sleep 5; done'`,
+  /failed to renew lease kube-system\/kube-scheduler: context deadline exceeded\n.*Failed to release lock.*\n.*"Leaderelection lost"/,
 ];
 const PING = 'ping -c 1 -W 5 worker-1';
 

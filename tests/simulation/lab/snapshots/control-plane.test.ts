@@ -34,7 +34,7 @@ test.each([
   }
 });
 
-test('a leader that was frozen past its Lease gives up when it is thawed', async () => {
+test('a leader that was frozen past its Lease gives up one renew deadline after it is thawed', async () => {
   student = await preparedCluster('frozen leader', { controlPlanes: 3 });
   const old = await holderOf(student, 'kube-scheduler');
   await student.settle(student.lab.machines.freeze(old, 'kube-scheduler'));
@@ -44,7 +44,9 @@ test('a leader that was frozen past its Lease gives up when it is thawed', async
   const successor = await holderOf(student, 'kube-scheduler');
   expect(successor).not.toBe(old);
   await student.settle(student.lab.machines.thaw(old, 'kube-scheduler'));
-  await student.simulation.run(3_000);
+  await student.simulation.run(9_000);
+  expect(await student.sh(`kubectl -n kube-system logs kube-scheduler-${old}`)).not.toMatch(/lost/i);
+  await student.simulation.run(4_000);
   expect(await holderOf(student, 'kube-scheduler')).toBe(successor);
   expect(await student.sh(`kubectl -n kube-system logs kube-scheduler-${old} --previous`)).toMatch(/lost/i);
 });

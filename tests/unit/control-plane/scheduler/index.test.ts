@@ -88,8 +88,8 @@ describe('kube-scheduler', () => {
     const before = simulation.nowMs;
     await simulation.until(() => child.state === 'dead', 60_000, 'the scheduler ended');
     expect((await child.exit).code).toBe(1);
-    expect(simulation.nowMs - before).toBeLessThanOrEqual(12_500);
-    expect(simulation.nowMs - before).toBeGreaterThanOrEqual(7_500);
+    // The retry period, the renew deadline, and the timeout of its attempt to release the Lease.
+    expect(simulation.nowMs - before).toBeCloseTo(2_000 + 10_000 + 5_000, -3);
   });
 
   it('requests only its Lease while another scheduler holds it', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Lease } from '#api';
+import { resources } from '#client';
 import { leaderElect } from '../../../../src/kubernetes/client/leader-election.ts';
 import { clientCluster } from './client-bench.ts';
 
@@ -43,4 +44,23 @@ describe('leader election', () => {
     });
     expect(api.get<Lease>('leases', 'kube-system/x')?.spec?.renewTime).toMatch(/\.\d{6}Z$/);
   });
+});
+
+it('a leader whose Lease is overwritten keeps leading until the deadline of its next round, and only then reports the new holder', async () => {
+  const { client, process, simulation, settled } = await clientCluster('overwritten');
+  const { clock, random, telemetry } = process;
+  const holders: string[] = [];
+  const options = { client, clock, random, telemetry, component: 'x', name: 'x', identity: 'one' };
+  const ended = leaderElect(
+    { ...options, onStartedLeading: () => undefined, onNewLeader: (holder) => holders.push(holder) },
+    new AbortController().signal,
+  );
+  const startedMs = simulation.nowMs;
+  await simulation.run(1_000);
+  const lease = await settled(client.get(resources.leases, 'x', 'kube-system'));
+  await settled(client.update(resources.leases, { ...lease, spec: { ...lease.spec, holderIdentity: 'two' } }));
+  await simulation.run(10_000);
+  expect(holders).toEqual(['one']);
+  expect(await settled(ended)).toBe('lost');
+  expect([Math.round((simulation.nowMs - startedMs) / 1_000), holders]).toEqual([12, ['one', 'two']]);
 });

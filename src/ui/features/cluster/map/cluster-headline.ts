@@ -18,8 +18,8 @@ import { apiPath, holdersOf, isSplit } from '../../../model/api-path.ts';
 import { missingPart } from '../../../model/machine-roles.ts';
 import { etcdReach, isServing } from '../../../model/etcd-reach.ts';
 import { faultText, groupFaults } from '../../../model/fault-groups.ts';
-import type { ForeignLease } from '../../../model/leases.ts';
-import { stateStyle } from '../../../model/state-styles.ts';
+import { displacedBy, type ForeignLease } from '../../../model/leases.ts';
+import { isActiveLeader, stateStyle } from '../../../model/state-styles.ts';
 import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '../../../model/objects.ts';
 
 export interface ClusterFacts {
@@ -95,7 +95,23 @@ function survivorSentence({ machines, faults }: ClusterFacts, failed: string | u
   return routeSentence(all) ?? (hasLostServer && serving > 0 ? headline.serversLeft(serving) : undefined);
 }
 
-/** Describes the most serious problem, if any: an API outage, then machines that are off, unhealthy components and injected faults. */
+/** Names a leader that has lost its Lease and still acts, and says so if its successor acts too. */
+function displacedSentence(all: readonly MachineInfo[]): string | undefined {
+  const { headline } = clusterSceneTexts();
+  const leaders = all
+    .filter(({ state }) => state === 'running')
+    .flatMap(({ name, components }) => components.filter(isActiveLeader).map((component) => ({ machine: name, component })));
+  const old = leaders.find(({ component }) => displacedBy(component));
+  if (!old) return undefined;
+  const { name } = old.component;
+  const count = leaders.filter(({ component }) => component.name === name).length;
+  return count > 1 ? headline.overlap(count, name, old.machine) : headline.displaced(name, old.machine);
+}
+
+/**
+ * Describes the most serious problem, if any: an API outage, then leaders that overlap, machines that are off, unhealthy components and
+ * injected faults.
+ */
 export function machineTrouble(facts: ClusterFacts): string | undefined {
   const { machines, faults, pods } = facts;
   const all = [...machines.values()];
@@ -105,7 +121,7 @@ export function machineTrouble(facts: ClusterFacts): string | undefined {
   const [fault] = groupFaults([...machines.keys()], faults);
   const path = apiPath(all);
   const split = isSplit(path) ? clusterSceneTexts().headline.split(path.address) : undefined;
-  const outage = outageOf(facts) ?? split;
+  const outage = outageOf(facts) ?? split ?? displacedSentence(all);
   if (outage) return outage;
   const off = offText(all);
   if (!off && part && leaseOf(part)) return unhealthySentence(part, leaseOf(part));

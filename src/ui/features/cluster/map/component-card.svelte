@@ -26,7 +26,7 @@
   }
   const { machine, name, isSlim = false, hasLongNames = false, isNarrow = false }: Props = $props();
   const { lab, router, spotlight } = getViews();
-  const { component: shown, style, acts, kind, hue } = $derived(componentDisplay(machine, name));
+  const { component: shown, style, acts, isDisplaced, kind, hue } = $derived(componentDisplay(machine, name));
   const spot = $derived(spotlight.at({ machine: machine.name, component: name }));
   const isServing = $derived(style.tone === 'serving');
   const isQuiet = $derived(!isServing || (spot ? !isLit(spot) : shown.leader === false));
@@ -50,6 +50,7 @@
   class:loop={isLoop && !isSlim}
   class:narrow={isNarrow || (spot?.noted && (!hasLongNames || spot.numbers.length > 0))}
   class:acts
+  class:displaced={isDisplaced}
   class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
   style:--hue={hue}
   data-spot={spot?.look}

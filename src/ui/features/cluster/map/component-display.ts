@@ -4,6 +4,7 @@ import { kindOf, lookOf, type ComponentKind } from '../../../components/componen
 import { mapTexts } from '../../../i18n/en/map.ts';
 import type { ItemSpot } from '../../../model/spots.ts';
 import { componentOf } from '../../../model/cluster-summary.ts';
+import { displacedBy } from '../../../model/leases.ts';
 import { isActiveLeader, stateStyle } from '../../../model/state-styles.ts';
 
 /** The minimum card width at which half a card has room for an icon beside two lines, or for a badge beside one. */
@@ -15,6 +16,8 @@ export interface ComponentDisplay {
   readonly style: ReturnType<typeof stateStyle>;
   /** Whether this instance is the active leader. */
   readonly acts: boolean;
+  /** Whether it acts although it has lost its Lease. */
+  readonly isDisplaced: boolean;
   readonly kind: ComponentKind;
   /** A CSS color. */
   readonly hue: string;
@@ -25,7 +28,9 @@ export function componentDisplay(machine: MachineInfo, name: string): ComponentD
   const state = machine.state === 'down' ? 'off' : machine.state;
   const component = state === 'running' || state === 'booting' ? reported : { ...reported, state };
   const kind = kindOf(name) ?? 'pod';
-  return { component, style: stateStyle(component.state), acts: isActiveLeader(component), kind, hue: lookOf(kind).hue };
+  const acts = isActiveLeader(component);
+  const isDisplaced = acts && displacedBy(component) !== '';
+  return { component, style: stateStyle(component.state), acts, isDisplaced, kind, hue: lookOf(kind).hue };
 }
 
 /** What a screen reader says about a tile's spot, after the tile's name and state. */

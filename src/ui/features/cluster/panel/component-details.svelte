@@ -35,6 +35,7 @@
   const HIDDEN_FACTS = [
     'version',
     'leader',
+    'displacedBy',
     'raft',
     'isFsyncOff',
     'isOverloaded',

@@ -29,6 +29,7 @@
   type="button"
   class="part-tile {style.tone}"
   class:hatched={!isServing && style.tone !== 'waiting'}
+  class:displaced={display.isDisplaced}
   class:stacked={item.isMachine}
   style:--hue={display.hue}
   data-spot={spot?.look}

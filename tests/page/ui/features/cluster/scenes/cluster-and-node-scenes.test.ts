@@ -28,6 +28,16 @@ describe('the scenes', () => {
   afterAll(() => tab?.close());
 
   test('show each fault of a cluster', STORY, async () => {
+    await step('crowns two controller managers, and marks the one that has lost its Lease', async () => {
+      await tab.showCluster('two-managers');
+      await headline().toMatch(/^2 instances are active: kube-controller-manager on/);
+      const managers = page.locator('[data-component=kube-controller-manager]');
+      expect(await managers.locator('[data-icon=Crown]').count()).toBe(2);
+      const old = managers.filter({ hasText: 'still active' });
+      expect(await old.evaluate((tile) => getComputedStyle(tile).borderStyle)).toBe('dashed');
+      expect(await seriousViolations(page)).toEqual([]);
+    });
+
     await step('marks a frozen kube-proxy', async () => {
       await tab.showCluster('frozen-proxy');
       await page.getByRole('button', { name: 'kube-proxy on worker-2, frozen' }).and(page.locator('.hatched')).waitFor();

@@ -106,8 +106,11 @@ export async function observeMap(student: Student): Promise<MapObserver> {
       return real ? [...power, ...componentUntruths(real, info), ...memberUntruths(real, machines)] : power;
     });
     for (const component of ELECTED) {
-      const acting = [...machines.values()].filter((info) => componentDisplay(info, component).acts).map(({ name }) => name);
-      if (acting.length > 1) untruths.push(`${acting.join(' and ')} are shown to act as ${component}`);
+      const holders = [...machines.values()].flatMap((info) => {
+        const { acts, isDisplaced } = componentDisplay(info, component);
+        return acts && !isDisplaced ? info.name : [];
+      });
+      if (holders.length > 1) untruths.push(`${holders.join(' and ')} are shown to hold the Lease of ${component}`);
     }
     return [...untruths, ...partitionUntruths()];
   };
