@@ -146,7 +146,7 @@ describe('the wire of one control plane and one worker', () => {
   });
 
   it('ends a watch whose machine died at the latest when a keep-alive finds out, although nobody told it', async () => {
-    const { exitCode, stderr, labMs } = await tab.page.evaluate(async () => {
+    const { exitCode, stdout, stderr, labMs } = await tab.page.evaluate(async () => {
       let isThere: () => void;
       const firstRow = new Promise<void>((resolve) => (isThere = resolve));
       const answer = lab.run('kubectl --server https://10.0.0.11:6443 get nodes -w', { session: 'under-way', onOutput: () => isThere() });
@@ -154,9 +154,10 @@ describe('the wire of one control plane and one worker', () => {
       const { outcome, labMs } = await window.timed(() => lab.machines.powerOff('control-plane').then(() => answer));
       return { ...outcome, labMs };
     });
-    // Asked after 30 s of silence, given up 15 s later; a watch that ended is asked for once more, and nobody answers the dial either.
-    expect(labMs).toBeLessThan(120_000);
-    expect([exitCode, stderr]).not.toEqual([0, '']);
+    // The client pings after 30 s of silence, and gives up 15 s later. kubectl prints that error as a last row.
+    expect(labMs).toBeLessThan(60_000);
+    expect([exitCode, stderr]).toEqual([0, '']);
+    expect(stdout).toContain('http2: client connection lost');
     await tab.page.evaluate(() => lab.machines.powerOn('control-plane'));
     await until('the API server answers', async () => (await kubectl('get nodes')).exitCode === 0);
   });
