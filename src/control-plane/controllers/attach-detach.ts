@@ -39,7 +39,8 @@ export const attachDetachController: ManagerController = defineController({
     const allDisks = (): string[] => volumes.lister.list().filter(isDisk).flatMap(namesOf);
     const disksWhere = (matches: (entry: Progress) => boolean): string[] => [...progress.values()].filter(matches).map(({ disk }) => disk);
     const disksOn = ({ metadata, status }: Node): string[] => [
-      ...[...(status?.volumesAttached ?? []).map(({ name }) => name), ...(status?.volumesInUse ?? [])],
+      ...(status?.volumesAttached ?? []).map(({ name }) => name),
+      ...(status?.volumesInUse ?? []),
       ...disksWhere(({ nodeName }) => nodeName === metadata.name),
     ];
     const disks: Disks = {

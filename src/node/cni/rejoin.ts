@@ -21,8 +21,8 @@ function joinedServer(process: Process, own: RestConfig): string | undefined {
 }
 
 /**
- * At such a join, points the kubeconfig at `path` to the join's server, and removes the CNI configuration with the old pod CIDR, which keeps
- * the node from becoming ready. Then it calls `restart`.
+ * At such a join, points the kubeconfig at `path` to the join's server, and removes the CNI configuration with the old pod CIDR, which
+ * keeps the node from becoming ready. Then it calls `restart`.
  */
 export function followRejoin(process: Process, path: string, own: RestConfig, restart: () => void): void {
   const { files, kernel, telemetry } = process;

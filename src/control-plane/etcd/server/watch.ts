@@ -13,8 +13,8 @@ import { WatchHub, type WatchBatch, type Watcher } from '../mvcc/watch-hub.ts';
 type WatchResponse = etcd.WatchResponse;
 type ServerStream = RpcStream<etcd.WatchRequest, WatchResponse>;
 /**
- * A request to create a watch. With `requireLeader`, the stream ends if the member has no leader now, or later for a while. Real etcd takes that option
- * as gRPC metadata.
+ * A request to create a watch. With `requireLeader`, the stream ends if the member has no leader now, or later for a while. Real
+ * etcd takes that option as gRPC metadata.
  */
 type CreateRequest = etcd.WatchCreateRequest & { readonly requireLeader?: boolean };
 

@@ -156,7 +156,8 @@ test('the out-of-service taint frees a StatefulSet pod and its disk at once, and
 test('a zonal disk stays in its zone, and the driver refuses what a disk cannot do', async () => {
   const zoneOf = (node: string): Promise<string> =>
     out(`kubectl get node ${node} -o jsonpath='{.metadata.labels.topology\\.kubernetes\\.io/zone}'`);
-  const [first, second] = [await zoneOf('worker-1'), await zoneOf('worker-2')];
+  const first = await zoneOf('worker-1');
+  const second = await zoneOf('worker-2');
   expect(first).not.toBe(second);
 
   await step('leaves a pod Pending that cannot follow it', async () => {

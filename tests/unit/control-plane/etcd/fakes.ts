@@ -63,8 +63,8 @@ export function recordTelemetry() {
     spans,
     facts,
     states,
-    /** The fields of each log line that begins with `start`. */
     messages: (start: string): string[] => logs.map(({ message }) => message).filter((message) => message.startsWith(start)),
+    /** The fields of each log line that begins with `start`. */
     logged: (start: string): Attributes[] => logs.filter(({ message }) => message.startsWith(start)).map(({ attributes }) => attributes),
     /** The value of a series, whose name is given without `etcd_`. */
     metric(series: string): number {
