@@ -1,126 +1,90 @@
 /**
- * The load balancer in front of the API servers, on its own machine as in kubeadm's HA guide. It checks each backend's `/readyz` (or just
- * its port) every second, and hands each new connection over to a healthy one, so no data passes through it. If none is healthy, it fails
- * open like a cloud's network load balancer, and clients reach an unhealthy API server.
+ * The load balancer in front of the API servers, on its own machine. It behaves like HAProxy with the settings in kubeadm's "High
+ * availability considerations", so it takes several seconds to notice a failure, and leaves a failed backend's connections open. It hands
+ * each new connection over to a backend, so no data passes through it.
  */
-import { createHttpClient, untilWholeSecondMs, type HttpClient, type HttpRequest, type Process, type Program } from '#host';
+import { untilWholeSecondMs, type HandOver, type HttpRequest, type Process, type Program } from '#host';
 import {
   backendFacts,
+  CHECK_DEFAULTS,
   checkHttp,
   checkPort,
+  createCheckClient,
   describeCheck,
   hasPassed,
   pickRoundRobin,
-  isRefused,
   recordCheck,
+  startingHealth,
   type Backend,
-  type CheckResult,
 } from '#load-balancing/backends';
 import { declareFlags, parseFlags } from '#stdlib';
 
-/** Matches HAProxy's `inter 1s fall 2 rise 1` in the HA guides. */
-const CHECK_INTERVAL_MS = 1_000;
-const CHECK_TIMEOUT_MS = 1_000;
-const FALL = 2;
 /**
- * How many failed checks in a row mark a slow backend as down. That's one more than FALL, because an API server takes two seconds to fail
- * over from an unresponsive etcd member.
+ * `timeout connect 5s` and `retries 1`. The client and server timeouts of 35 s are left out: an HTTP/2 client sends a ping after 30 s, and
+ * HAProxy restarts both timeouts whenever it forwards anything.
  */
-const FALL_WHILE_SLOW = 3;
-/**
- * After this many unanswered checks in a row, a backend counts as gone. The number is high because an overloaded machine misses a few too.
- */
-const SILENCES_UNTIL_GONE = 10;
+const SESSION = { connectMs: 5_000, retries: 1, idleMs: Infinity, onEnd: () => undefined } as const;
+/** A check has to connect within its interval, and then gets `timeout check` for the response. */
+const CHECK_CONNECT_MS = CHECK_DEFAULTS.intervalMs;
+const CHECK_RESPONSE_MS = 10_000;
 
-/** A health check's result, best first. `failing` is an HTTP error, `slow` a timeout with the port open, and `silent` no reply at all. */
-type Finding = 'ready' | 'failing' | 'slow' | 'refused' | 'silent';
-const WORST_FIRST: readonly Finding[] = Object.freeze(['silent', 'refused', 'slow', 'failing', 'ready']);
-
-interface BackendState extends Backend {
-  /** The result of the last check. */
-  finding: Finding;
-  /** The number of consecutive `silent` checks. */
-  silences?: number;
-  /** Whether the backend went down while another backend was up, and its connections still have to be reset. */
-  isLeaving?: boolean;
-  /** The last logged reason for being down, so that each reason is logged only once. */
-  logged?: string;
-  /** The health check client. Its connection is reused until a check fails. */
-  checker?: HttpClient;
-}
+/** A backend that has never passed a check is used as soon as it does, so that a new cluster doesn't wait for its load balancer. */
+const UNTIL_FIRST_PASS = { ...CHECK_DEFAULTS, intervalMs: 500, rise: 1 } as const;
 
 const READYZ: HttpRequest = { method: 'GET', path: '/readyz', headers: [['user-agent', 'load-balancer']] };
 
-/**
- * Requests a backend's /readyz. It accepts any CA, like `verify none` in the HA guides, so the checks keep working after a new `kubeadm
- * init`.
- */
-function requestReadyz({ network, clock }: Process, backend: BackendState): Promise<CheckResult> {
-  const client = (backend.checker ??= createHttpClient(network, clock, {
-    address: backend.address,
-    port: backend.port,
-    insecureSkipVerify: true,
-  }));
-  return checkHttp(client, READYZ, { timeoutMs: CHECK_TIMEOUT_MS, status: (code) => code === 200, validAtMs: clock.wallMs() });
-}
-
-function findingOf(result: CheckResult, port: CheckResult | undefined): Finding {
-  if (hasPassed(result)) return 'ready';
-  if (result.status === 'L7STS') return 'failing';
-  if (isRefused(result)) return 'refused';
-  return port && hasPassed(port) ? 'slow' : 'silent';
-}
-
-/** Checks one backend. If its last check failed, its port is probed too, to distinguish a slow server from an unreachable one. */
-async function probeBackend(
-  process: Process,
-  backend: BackendState,
-  check: 'readyz' | 'tcp',
-): Promise<[CheckResult, CheckResult | undefined]> {
-  const dial = (): Promise<CheckResult> => checkPort(process.network, backend.address, backend.port, { timeoutMs: CHECK_TIMEOUT_MS });
-  if (check === 'tcp') return [await dial(), undefined];
-  return Promise.all([requestReadyz(process, backend), backend.finding === 'ready' ? undefined : dial()]);
+/** Checks a backend for as long as it's listed. `onChange` is called when it has gone up or down. */
+async function checkBackend(process: Process, backend: Backend, usesHttp: boolean, isListed: () => boolean, onChange: () => void) {
+  const { network, clock, telemetry } = process;
+  const { address, port } = backend;
+  // Accept any certificate, like `verify none`, so that the checks keep working after a new `kubeadm init`.
+  const client = createCheckClient(process, backend, { insecureSkipVerify: true, timeoutMs: CHECK_CONNECT_MS });
+  let isGood = false;
+  let settings = process.checkpoint.isResumed ? CHECK_DEFAULTS : UNTIL_FIRST_PASS;
+  while (isListed()) {
+    // Unlike HAProxy, reuse the connection while the checks pass, which is cheaper. Silence on it counts as a failure to connect.
+    const timeoutMs: number = CHECK_CONNECT_MS + (isGood ? 0 : CHECK_RESPONSE_MS);
+    const result = await (usesHttp
+      ? checkHttp(client, READYZ, { timeoutMs, status: (code) => code === 200 })
+      : checkPort(network, address, port, { timeoutMs: CHECK_CONNECT_MS }));
+    isGood = hasPassed(result);
+    if (!isGood) client.close();
+    if (recordCheck(backend, isGood, settings)) {
+      if (isGood) telemetry.log('info', `backend ${address}:${port} is up`);
+      else telemetry.log('warning', `backend ${address}:${port} is down, reason: ${describeCheck(result)}`);
+      onChange();
+    }
+    if (isGood) settings = CHECK_DEFAULTS;
+    // Check a working backend at the nearest whole second, when the kubelets' probes wake the API servers anyway.
+    const earliestMs = settings.intervalMs - 500;
+    await clock.sleep(isGood ? earliestMs + untilWholeSecondMs(clock.wallMs() + earliestMs) : settings.intervalMs);
+  }
+  client.close();
 }
 
 /** Lists the backends from `--backend` and `--backends-file`. Those that are already in `before` keep their health state. */
-function readBackends(
-  process: Process,
-  given: readonly string[],
-  file: string | undefined,
-  before: readonly BackendState[],
-): BackendState[] {
-  const listed = file !== undefined && process.files.stat(file) ? process.files.readText(file).split('\n') : [];
+function readBackends({ files }: Process, given: readonly string[], file: string | undefined, before: readonly Backend[]): Backend[] {
+  const listed = file !== undefined && files.stat(file) ? files.readText(file).split('\n') : [];
   const texts = [...given, ...listed.map((line) => line.replace(/#.*/, '').trim()).filter((line) => line !== '')];
-  return texts.map((text) => {
+  return [...new Set(texts)].map((text) => {
     const [address = '', port = '6443'] = text.split(':');
-    return (
-      before.find((known) => known.address === address && known.port === Number(port)) ?? {
-        address,
-        port: Number(port),
-        isHealthy: false,
-        failures: 0,
-        finding: 'silent',
-      }
-    );
+    const known = before.find((each) => each.address === address && each.port === Number(port));
+    return known ?? { address, port: Number(port), ...startingHealth(CHECK_DEFAULTS) };
   });
 }
 
-/** Picks round-robin among the best backends, ranked first by health and then by their last check's result. */
-function choose(backends: readonly BackendState[], turn: number): BackendState | undefined {
-  const rankOf = ({ isHealthy, finding }: BackendState): number => (isHealthy ? WORST_FIRST.length : 0) + WORST_FIRST.indexOf(finding);
-  const best = Math.max(...backends.map(rankOf));
-  const equal = backends.filter((backend) => rankOf(backend) === best);
-  return pickRoundRobin(equal, turn);
-}
-
 /**
- * Whether to reset an unhealthy backend's connections, so that clients move to a better one. If no backend is ready, the connections stay
- * until this one counts as gone.
+ * Picks a backend that is up and hasn't just failed this client, or hangs up. An only backend gets every connection, whatever its health,
+ * so that a single control plane node shows the errors of a cluster that has no load balancer.
  */
-function shouldResetConnections({ isHealthy, isLeaving, finding, silences }: BackendState, all: readonly BackendState[]): boolean {
-  if (isHealthy) return false;
-  const hasBetter = all.some((other) => other.finding === 'ready');
-  return hasBetter ? isLeaving === true || finding === 'silent' : silences === SILENCES_UNTIL_GONE;
+function choose(backends: readonly Backend[], turn: number, failed: readonly HandOver[] = []): HandOver | 'close' {
+  if (backends.length === 1) return { address: backends[0]!.address, port: backends[0]!.port };
+  const hasFailed = ({ address, port }: Backend): boolean => failed.some((each) => each.address === address && each.port === port);
+  const chosen = pickRoundRobin(
+    backends.filter((backend) => backend.isHealthy && !hasFailed(backend)),
+    turn,
+  );
+  return chosen ? { address: chosen.address, port: chosen.port, session: SESSION } : 'close';
 }
 
 /**
@@ -131,64 +95,25 @@ export const loadBalancer: Program = async (process) => {
   const flags = parseFlags(process.argv, declareFlags({ int: 'listen', string: 'check backend backends-file ca-file' }));
   // Accept --ca-file with a warning, because snapshots and edited units from earlier versions still pass it.
   if (flags.given('ca-file')) process.telemetry.log('warning', '--ca-file has no effect, because the health checks accept any CA');
-  const port = flags.number('listen', 6443);
-  const check = flags.get('check') === 'tcp' ? 'tcp' : 'readyz';
   const backendsFile = flags.get('backends-file');
-  const saved = process.checkpoint.keep('backends', (): BackendState[] => backends.map(({ checker: _open, ...state }) => state));
+  const saved = process.checkpoint.keep('backends', (): Backend[] => backends.map((backend) => ({ ...backend })));
   let backends = readBackends(process, flags.list('backend'), backendsFile, saved ?? []);
-  let next = 0;
+  let turn = 0;
+  const handOver = (_: unknown, failed?: readonly HandOver[]): HandOver | 'close' => choose(backends, turn++, failed);
+  const listener = await process.network.listen(flags.number('listen', 6443), { handOver }, () => undefined);
   const publishFacts = (): void => process.telemetry.facts(backendFacts(backends));
-  if (backendsFile)
+  publishFacts();
+  return new Promise((_, fail) => {
+    const startChecks = (backend: Backend): void =>
+      void checkBackend(process, backend, flags.get('check') !== 'tcp', () => backends.includes(backend), publishFacts).catch(fail);
+    backends.forEach(startChecks);
+    if (!backendsFile) return;
     process.files.watch(backendsFile, () => {
       const before = backends;
       backends = readBackends(process, flags.list('backend'), backendsFile, before);
-      for (const gone of before.filter((known) => !backends.includes(known))) {
-        gone.checker?.close();
-        listener.resetHandedOver(gone.address);
-      }
+      for (const gone of before.filter((known) => !backends.includes(known))) listener.resetHandedOver(gone.address);
+      backends.filter((backend) => !before.includes(backend)).forEach(startChecks);
       publishFacts();
     });
-  const listener = await process.network.listen(
-    port,
-    {
-      handOver(_, refusedBy) {
-        const refusing = backends.find(({ address }) => address === refusedBy?.at(-1)?.address);
-        if (refusing) refusing.finding = 'refused';
-        const chosen = choose(backends, next++);
-        if (!chosen) return undefined;
-        return { address: chosen.address, port: chosen.port };
-      },
-    },
-    () => undefined,
-  );
-  const checkBackend = async (backend: BackendState): Promise<void> => {
-    const [result, portResult] = await probeBackend(process, backend, check);
-    backend.finding = findingOf(result, portResult);
-    const isGood = backend.finding === 'ready';
-    if (!isGood) backend.checker?.close();
-    const hasChanged = recordCheck(backend, isGood, { rise: 1, fall: backend.finding === 'slow' ? FALL_WHILE_SLOW : FALL });
-    const status = backend.isHealthy ? 'up' : `down, reason: ${describeCheck(result)}`;
-    if (hasChanged || (!backend.isHealthy && status !== backend.logged))
-      process.telemetry.log(backend.isHealthy ? 'info' : 'warning', `backend ${backend.address}:${backend.port} is ${status}`);
-    backend.logged = status;
-    const hasRebooted = backend.finding === 'refused' && Boolean(backend.silences);
-    backend.silences = backend.finding === 'silent' ? (backend.silences ?? 0) + 1 : 0;
-    if (hasChanged) backend.isLeaving = !isGood && backends.some(({ isHealthy }) => isHealthy);
-    if (hasRebooted || shouldResetConnections(backend, backends)) {
-      backend.isLeaving = false;
-      listener.resetHandedOver(backend.address);
-    }
-    if (hasChanged) publishFacts();
-  };
-  publishFacts();
-  const { clock } = process;
-  for (let dueMs = clock.monotonicMs(); ;) {
-    await Promise.all(backends.map(checkBackend));
-    // Measure the interval from start to start, so that a check that times out doesn't delay the next.
-    let restMs = Math.max(0, dueMs + CHECK_INTERVAL_MS - clock.monotonicMs());
-    // While all backends are ready, align the checks to whole seconds, when the kubelets' probes wake the API servers anyway.
-    if (backends.every(({ finding }) => finding === 'ready')) restMs += untilWholeSecondMs(clock.wallMs() + restMs);
-    dueMs = clock.monotonicMs() + restMs;
-    if (restMs > 0) await clock.sleep(restMs);
-  }
+  });
 };

@@ -4,7 +4,7 @@
  */
 import type { Lease, Node } from '#api';
 import { findCondition, formatMicroTime, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
-import { resources } from '#client';
+import { RequestError, resources } from '#client';
 import type { cri } from '#contracts';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
@@ -203,7 +203,10 @@ export function createNodeReporter(
       await client!.create(resources.leases, lease);
     }
   };
-  /** Runs `work` every `periodMs`, without overlap. A failure is logged, and the next period tries again. */
+  /**
+   * Runs `work` every `periodMs`, without overlap. A failure is logged, and the next period tries again. After a timeout it tries again at
+   * once: the connection to a silent API server is given up after 45 s, which leaves the node only seconds before it turns NotReady.
+   */
   const repeat = async (what: string, periodMs: number, work: () => Promise<void>): Promise<never> => {
     for (;;) {
       const startedMs = clock.monotonicMs();
@@ -211,6 +214,7 @@ export function createNodeReporter(
         await work();
       } catch (error) {
         telemetry.log('error', `${what}: ${errorMessage(error)}`);
+        if (error instanceof RequestError && error.code === 'ETIMEDOUT') continue;
       }
       await clock.sleep(Math.max(1, periodMs - (clock.monotonicMs() - startedMs)));
     }

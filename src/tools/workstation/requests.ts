@@ -4,11 +4,15 @@ import type { workstation } from '#contracts';
 import { header, type Duplex, type HeaderPairs, type Process } from '#host';
 import { decodeBase64Text } from '#stdlib';
 import { FollowedKubeconfig } from './followed-kubeconfig.ts';
+import { keepOnReadyServer } from './ready-connection.ts';
 
 /** The header that identifies an external client's connection. Each gets its own connection in the lab, so that failures stay isolated. */
 const CONNECTION_HEADER = 'x-connection';
-/** An external client's connection is closed after it has been idle this long. */
+/** Every connection but the page's is closed after it has been idle this long. */
 const IDLE_CONNECTION_MS = 5_000;
+
+/** The key of the page's persistent client. */
+const PAGE_KEY = 'admin';
 
 const SETTLING_WAITS_MAX = 3;
 
@@ -66,9 +70,10 @@ export interface RequestClients {
 }
 
 interface PooledClient {
-  readonly client: RestClient;
+  client: RestClient;
   requests: number;
   stopIdle?: () => void;
+  stopChecks?: () => void;
 }
 
 /**
@@ -84,6 +89,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
   const kubeconfig = new FollowedKubeconfig(init, path, (isOldUsable) => {
     for (const [key, own] of clients) {
       own.stopIdle?.();
+      own.stopChecks?.();
       if (!isOldUsable) own.client.close();
       else if (own.requests === 0) closeWhenIdle(key, own);
     }
@@ -96,10 +102,9 @@ export function createRequestClients(init: Process, path: string): RequestClient
     if (known) return known;
     // A request with its own Authorization header is sent without the client certificate, which would take precedence over its token.
     const { identity: _, token: _token, ...bare } = whole;
-    const made: PooledClient = {
-      client: restClient({ network, clock, files, config: hasOwnCredentials ? bare : whole, userAgent: 'tabernetes' }),
-      requests: 0,
-    };
+    const connect = (): RestClient => restClient({ network, clock, files, config: hasOwnCredentials ? bare : whole, userAgent: 'tabernetes' });
+    const made: PooledClient = { client: connect(), requests: 0 };
+    if (key === PAGE_KEY) made.stopChecks = keepOnReadyServer(clock, made, connect);
     clients.set(key, made);
     return made;
   };
@@ -112,7 +117,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
   return {
     kubeconfig,
     pageClient() {
-      const { client } = clientFor('admin', false);
+      const { client } = clientFor(PAGE_KEY, false);
       // Mark the configuration as working, because the lab uses this client to wait until the cluster is ready.
       kubeconfig.noteSuccess();
       return client;
@@ -120,7 +125,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
     take(headers, end) {
       const hasOwnCredentials = header(headers, 'authorization') !== undefined;
       const connection = header(headers, CONNECTION_HEADER);
-      const key = [hasOwnCredentials ? 'bare' : 'admin', ...(connection === undefined ? [] : [connection])].join(' ');
+      const key = [hasOwnCredentials ? 'bare' : PAGE_KEY, ...(connection === undefined ? [] : [connection])].join(' ');
       const own = clientFor(key, hasOwnCredentials);
       if (end && REWATCHING_USER_AGENTS.includes(header(headers, 'user-agent') ?? '')) watchEnds.add(end);
       own.requests++;
@@ -129,7 +134,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
         client: own.client,
         release() {
           if (end) watchEnds.delete(end);
-          if (--own.requests === 0 && (connection !== undefined || clients.get(key) !== own)) closeWhenIdle(key, own);
+          if (--own.requests === 0 && (key !== PAGE_KEY || clients.get(key) !== own)) closeWhenIdle(key, own);
         },
       };
     },

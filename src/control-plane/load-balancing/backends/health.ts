@@ -13,6 +13,12 @@ export interface Backend extends Health {
   readonly port: number;
 }
 
+/** HAProxy's default `inter`, `rise` and `fall`. */
+export const CHECK_DEFAULTS = { intervalMs: 2_000, rise: 2, fall: 3 } as const;
+
+/** A new backend is up, but so close to the `fall` limit that a single failed check marks it down. */
+export const startingHealth = ({ fall }: { readonly fall: number }): Health => ({ isHealthy: true, failures: fall - 1 });
+
 /**
  * Records a check's result, and returns whether the backend just went up or down. It takes `rise` good checks in a row to come up, and
  * `fall` bad ones to go down.

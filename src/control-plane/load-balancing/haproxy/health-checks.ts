@@ -1,9 +1,9 @@
 /** Runs the health checks of a worker's servers, and logs when a server goes up or down. */
-import { createHttpClient, type Process } from '#host';
-import { checkHttp, checkPort, describeCheck, hasPassed, recordCheck, type CheckResult } from '#load-balancing/backends';
+import type { Process } from '#host';
+import { checkHttp, checkPort, createCheckClient, describeCheck, hasPassed, recordCheck, type CheckResult } from '#load-balancing/backends';
 import { checksWithTls, labelOf, typeOf } from './configuration.ts';
 import { logFor, printMessage } from './log.ts';
-import { dialingWith, isInMaintenance, usableServers, type RunningProxy, type RunningServer, type Worker } from './worker.ts';
+import { isInMaintenance, usableServers, type RunningProxy, type RunningServer, type Worker } from './worker.ts';
 
 async function probe(process: Process, { settings: proxy }: RunningProxy, { settings, state, tls }: RunningServer): Promise<CheckResult> {
   const { check, timeoutsMs } = proxy;
@@ -13,7 +13,7 @@ async function probe(process: Process, { settings: proxy }: RunningProxy, { sett
   const connectMs = Math.min(settings.intervalMs, (readMs && timeoutsMs['connect']) || Infinity);
   const options = { ...((check.kind === 'hello' || checksWithTls(proxy, settings)) && tls), timeoutMs: connectMs };
   if (check.kind !== 'http') return checkPort(process.network, target.address, target.port, options);
-  const client = createHttpClient(dialingWith(process, options), process.clock, target);
+  const client = createCheckClient(process, target, options);
   const { method, path, headers, body, status = (code) => body !== undefined || (code >= 200 && code < 400) } = check;
   const result = await checkHttp(
     client,

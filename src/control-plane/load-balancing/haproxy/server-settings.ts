@@ -1,4 +1,5 @@
 /** Reads the settings on a `server` or `default-server` line. */
+import { CHECK_DEFAULTS } from '#load-balancing/backends';
 import { isListed } from '../tokens.ts';
 import { DirectiveError, warnUnsupported, type Line, type ServerSettings } from './configuration.ts';
 import { OTHER_SERVER_FLAGS, OTHER_SERVER_VALUES, SERVER_TUNING } from './keywords.ts';
@@ -15,9 +16,7 @@ export const SERVER_DEFAULTS: Readonly<ServerSettings> = {
   endsSessionsWhenDown: false,
   mayBeUnresolved: false,
   usesTls: false,
-  intervalMs: 2_000,
-  rise: 2,
-  fall: 3,
+  ...CHECK_DEFAULTS,
   weight: 1,
 };
 

@@ -1,6 +1,6 @@
 /** A configuration with the state of its proxies and servers. As in HAProxy, a reload starts a new worker, which inherits no state. */
 import { FileError, type Address, type DialOptions, type Process } from '#host';
-import { pickRoundRobin, type Backend, type CheckResult } from '#load-balancing/backends';
+import { pickRoundRobin, startingHealth, type Backend, type CheckResult } from '#load-balancing/backends';
 import { addressesOf, resolvePath } from '#shell';
 import { ipv4ToNumber } from '#stdlib';
 import { backendOf, hasAlerts, report, type Configuration, type Proxy, type Server } from './configuration.ts';
@@ -70,8 +70,7 @@ export async function createWorker(process: Process, configuration: Configuratio
     const tls = tlsOptions(process, configuration, settings);
     if (!address && !settings.mayBeUnresolved) alert(`could not resolve address '${host}'.`);
     if (!tls) alert(`'ca-file' : unable to load ${settings.caFile}`);
-    // Start the server as UP, but so close to the `fall` limit that a single failed check marks it DOWN.
-    const health = { isHealthy: address !== '' && !settings.isDisabled, failures: settings.fall - 1, failedChecks: 0, downs: 0 };
+    const health = { ...startingHealth(settings), isHealthy: address !== '' && !settings.isDisabled, failedChecks: 0, downs: 0 };
     return {
       settings,
       tls: tls ?? {},

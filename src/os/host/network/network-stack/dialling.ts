@@ -39,6 +39,8 @@ interface Dialling {
   retries: number;
   /** The backends that have failed, oldest first. */
   refusedBy: readonly Endpoint[] | undefined;
+  /** Whether the kernel of a frozen server has accepted the connection, and the handshake has a timeout. */
+  awaitsHandshake: boolean;
   /** Cancels the wait for the latest SYN's next hop to answer ARP, or for its frozen server to answer the handshake. */
   stopWaiting: Stop | undefined;
   /** The SYN packet and its route, once it has been sent. */
@@ -74,6 +76,8 @@ export interface Diallers {
 }
 
 export const noRouteToHost = (): NetworkError => new NetworkError('EHOSTUNREACH', 'connect: no route to host', 'no-route');
+
+const handshakeTimeout = (): NetworkError => new NetworkError('ETIMEDOUT', 'TLS handshake timeout', 'handshake-timeout');
 
 /** Applies Service rules and routing. Returns the destination, `drop` if packets are silently lost, or an error. */
 function resolveDestination(
@@ -204,7 +208,7 @@ export function createDiallers(parts: StackParts): Diallers {
     const sessionKey = isTls ? sessionKeyOf(requested.address, requested.port, options) : '';
     const hello = isTls ? helloFor(requested.address, options, sessionKey) : undefined;
     const local: Endpoint = { address: staysHere ? LOOPBACK : own, port: namespaces.ephemeralPort(space) };
-    const timedOut = (): void => fail(dial.id, new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
+    const timedOut = (): void => fail(dial.id, dial.awaitsHandshake ? handshakeTimeout() : new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
     const stopTimer = timers.set(options.timeoutMs ?? DIAL_TIMEOUT_MS, () => queue.enqueue(timedOut));
     const unregister = scope.hold('connection', () => {
       stopTimer();
@@ -226,6 +230,7 @@ export function createDiallers(parts: StackParts): Diallers {
       handedOver: undefined,
       retries: 0,
       refusedBy: undefined,
+      awaitsHandshake: false,
       stopWaiting: undefined,
       settle: (outcome) => {
         stopTimer();
@@ -280,8 +285,11 @@ export function createDiallers(parts: StackParts): Diallers {
       ),
     onConnected(id) {
       const dial = dialling.get(id);
+      // A load balancer has its connection now, so it won't try another backend.
+      dial?.relay?.session?.stopConnectTimer();
       if (dial?.options.handshakeTimeoutMs === undefined) return;
-      const timedOut = (): void => fail(id, new NetworkError('ETIMEDOUT', 'TLS handshake timeout', 'handshake-timeout'));
+      const timedOut = (): void => fail(id, handshakeTimeout());
+      dial.awaitsHandshake = true;
       dial.stopWaiting?.();
       dial.stopWaiting = timers.set(dial.options.handshakeTimeoutMs, () => queue.enqueue(timedOut));
     },
