@@ -3,25 +3,29 @@
  * takes 45 s to give up on a silent one, or stays on one that has lost its etcd. The page would show old data for all that time.
  */
 import type { RestClient } from '#client';
-import type { Clock, Stop } from '#host';
+import type { Clock, HttpResponse, Stop } from '#host';
 import { ignoreFailure } from '#stdlib';
 
 const CHECK_EVERY_MS = 2_000;
 /** An API server gives its own check of etcd 2 s. */
 const CHECK_TIMEOUT_MS = 2_500;
+/** The load balancer may pick the failed server again, so a new connection gets little time, and there's a second one. */
+const SPARES = { count: 2, timeoutMs: 1_000 } as const;
+/** With no other server to move to, a silent connection is closed after this long, so that the page can tell that its data is old. */
+const SILENCE_MAX_MS = 20_000;
 
-/** Returns how a client reaches its API server, or undefined if that server isn't ready. */
-function pathOf(client: RestClient): Promise<'direct' | 'balanced' | undefined> {
-  const ask = async (): ReturnType<typeof pathOf> => {
-    // Use the page's user agent, so that lessons don't mistake this request for the learner's.
-    const headers = [['user-agent', 'tabernetes-page']] as const;
-    const response = await client.request({ method: 'GET', path: '/readyz', headers, timeoutMs: CHECK_TIMEOUT_MS, repeats: false });
-    await response.text();
-    if (response.status >= 500) return undefined;
-    return response.peer?.backend === response.peer?.address ? 'direct' : 'balanced';
-  };
-  return ignoreFailure(ask(), "a server that doesn't respond isn't ready");
+/** Requests /readyz. Returns undefined if there's no response. */
+function askReadyz(client: RestClient, timeoutMs: number): Promise<HttpResponse | undefined> {
+  // Use the page's user agent, so that lessons don't mistake this request for the learner's.
+  const headers = [['user-agent', 'tabernetes-page']] as const;
+  const asked = client.request({ method: 'GET', path: '/readyz', headers, timeoutMs, repeats: false });
+  return ignoreFailure(
+    asked.then((response) => response.text().then(() => response)),
+    "a server that doesn't respond isn't ready",
+  );
 }
+
+const isReady = (response: HttpResponse | undefined): response is HttpResponse => response !== undefined && response.status < 500;
 
 /**
  * Replaces `holder.client` when its API server isn't ready and a new connection reaches one that is. Closing the old client ends its
@@ -30,17 +34,26 @@ function pathOf(client: RestClient): Promise<'direct' | 'balanced' | undefined> 
 export function keepOnReadyServer(clock: Clock, holder: { client: RestClient }, connect: () => RestClient): Stop {
   let isStopped = false;
   let isChecking = false;
+  let heardMs = clock.monotonicMs();
   const stop = (): void => {
     isStopped = true;
     stopTimer();
   };
-  const check = async (): Promise<void> => {
-    const path = await pathOf(holder.client);
-    if (path === 'direct') stop();
-    if (path || isStopped) return;
+  const move = async (): Promise<boolean> => {
     let spare = connect();
-    if ((await pathOf(spare)) && !isStopped) [holder.client, spare] = [spare, holder.client];
+    const isBetter = isReady(await askReadyz(spare, SPARES.timeoutMs)) && !isStopped;
+    if (isBetter) [holder.client, spare] = [spare, holder.client];
     spare.close();
+    return isBetter;
+  };
+  const check = async (): Promise<void> => {
+    const response = await askReadyz(holder.client, CHECK_TIMEOUT_MS);
+    if (response) heardMs = clock.monotonicMs();
+    if (isReady(response)) return response.peer?.backend === response.peer?.address ? stop() : undefined;
+    for (let tried = 0; tried < SPARES.count; tried++) if (isStopped || (await move())) return;
+    if (clock.monotonicMs() - heardMs < SILENCE_MAX_MS) return;
+    heardMs = clock.monotonicMs();
+    holder.client.close();
   };
   const tick = (): void => {
     if (isChecking) return;

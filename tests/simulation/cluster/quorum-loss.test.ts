@@ -34,11 +34,11 @@ describe('a cluster of three control plane nodes that loses two', () => {
     });
 
     await step(
-      'says the same at the endpoint of all: with no API server ready the load balancer leads to the one that is there',
+      'has the load balancer close connections once no API server is ready',
       async () => {
         await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
         const answer = await student.attempt('kubectl create configmap lost', 30_000);
-        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('code = DeadlineExceeded') as string });
+        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/: EOF\n$/) as string });
       },
     );
 
@@ -69,10 +69,7 @@ describe('a cluster of three control plane nodes that loses two', () => {
         const answer = await student.attempt(`${direct} get nodes`, 5_000);
         return answer?.stderr.includes(`was refused - did you specify the right host or port?`) ?? false;
       });
-      await student.eventually('and so are those of the load balancer', 60_000, async () => {
-        const answer = await student.attempt('kubectl get nodes', 5_000);
-        return answer?.stderr === 'The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?\n';
-      });
+      expect((await student.attempt('kubectl get nodes', 60_000))?.stderr).toMatch(/Unable to connect to the server: EOF\n$/);
     });
 
     await step('is all back when the two are on again, with everything that was acknowledged', async () => {

@@ -28,6 +28,19 @@ interface Site {
   hold(): Promise<{ readonly peerName: string; endedBy(): string | undefined }>;
 }
 
+async function clientOf(simulation: Simulation): Promise<Process> {
+  const machine = await simulation.powerOn({ name: 'client', address: '10.0.0.9', zone: 'a' });
+  return new Promise<Process>((resolve) => {
+    machine.spawn(
+      (process) => {
+        resolve(process);
+        return new Promise(() => undefined);
+      },
+      { name: 'client' },
+    );
+  });
+}
+
 async function site(names: readonly string[]): Promise<Site> {
   const simulation = createSimulation({ seed: names.join(), turn });
   const backends = new Map<string, Child>();
@@ -40,16 +53,7 @@ async function site(names: readonly string[]): Promise<Site> {
   const balancer = await simulation.powerOn({ name: 'load-balancer', address: BALANCER, zone: 'a' });
   const argv = [`--listen=${PORT}`, '--check=tcp', ...names.map((name) => `--backend=${addressOf(name)}:${PORT}`)];
   balancer.spawn(loadBalancer, { name: 'load-balancer', argv });
-  const machine = await simulation.powerOn({ name: 'client', address: '10.0.0.9', zone: 'a' });
-  const client = await new Promise<Process>((resolve) => {
-    machine.spawn(
-      (process) => {
-        resolve(process);
-        return new Promise(() => undefined);
-      },
-      { name: 'client' },
-    );
-  });
+  const client = await clientOf(simulation);
   await simulation.run(3_000);
   const ask = async (timeoutMs: number): Promise<string> => {
     try {
@@ -72,49 +76,50 @@ async function site(names: readonly string[]): Promise<Site> {
   return { simulation, backends, start, hold, ask: (limitMs = 1_000) => simulation.settle(ask(limitMs), limitMs + 10_000, 'an answer') };
 }
 
-/** Two API servers with a session at each; gives how many of the sessions have ended `ms` after the first server's `/readyz` became slow for `slowForMs`. */
-async function endedWhileSlow(slowForMs: number, ms: number): Promise<number> {
+/** Two API servers behind a load balancer that checks their `/readyz`. `first` decides how the first one responds. */
+async function apiServers() {
   const simulation = createSimulation({ seed: 'readyz', turn, startWallMs: ISSUED_MS });
   const crypto = createCrypto(seededRandom('readyz'));
   const ca = createAuthority(crypto, ISSUED_MS, 'kubernetes');
-  let slowUntilMs = 0;
-  const server = (address: string, isSlow: boolean): Program => {
+  const first = { status: 200, delayMs: 0 };
+  const server = (address: string, behavior: typeof first): Program => {
     const usages = ['server auth'] as const;
     const identity = issue(crypto, ISSUED_MS, ca, { commonName: 'kube-apiserver', usages, ipAddresses: [address, BALANCER] });
     return async ({ network, clock, telemetry }) => {
       const readyz = async (): Promise<HttpAnswer> => {
-        if (isSlow && simulation.nowMs < slowUntilMs) await clock.sleep(slowUntilMs - simulation.nowMs);
-        return { status: 200, headers: [], body: 'ok' };
+        if (behavior.delayMs > 0) await clock.sleep(behavior.delayMs);
+        return { status: behavior.status, headers: [], body: '' };
       };
       await listenHttp(network, PORT, { identity }, readyz, (error) => telemetry.log('error', String(error)));
       return new Promise(() => undefined);
     };
   };
   const addresses = ['10.0.0.11', '10.0.0.12'];
+  const servers: Child[] = [];
   for (const [at, address] of addresses.entries()) {
     const machine = await simulation.powerOn({ name: `control-plane-${at + 1}`, address, zone: 'a' });
-    machine.spawn(server(address, at === 0), { name: 'kube-apiserver' });
+    servers.push(machine.spawn(server(address, at === 0 ? first : { ...first }), { name: 'kube-apiserver' }));
   }
   const balancer = await simulation.powerOn({ name: 'load-balancer', address: BALANCER, zone: 'a' });
-
   const backends = addresses.map((address) => `--backend=${address}:${PORT}`);
   balancer.spawn(loadBalancer, { name: 'load-balancer', argv: [`--listen=${PORT}`, ...backends] });
-  const machine = await simulation.powerOn({ name: 'client', address: '10.0.0.9', zone: 'a' });
-  await simulation.run(1_500);
-  let ended = 0;
-  const client: Program = async ({ network }) => {
-    for (let session = 0; session < 2; session++) {
-      const connection = await network.dial(BALANCER, PORT, { rootCas: [ca.certificate] });
-      connection.onEnd(() => ended++);
-    }
-    return new Promise(() => undefined);
+  const { network } = await clientOf(simulation);
+  await simulation.run(2_500);
+  const dial = (): Promise<string | undefined> =>
+    network.dial(BALANCER, PORT, { rootCas: [ca.certificate], handshakeTimeoutMs: 10_000 }).then(
+      ({ peer }) => peer.backend,
+      (error: NetworkError) => error.message,
+    );
+  /** Where two new connections end up after `ms`, or how they fail. */
+  const reachedAfter = async (ms: number): Promise<(string | undefined)[]> => {
+    await simulation.run(ms);
+    return (await simulation.settle(Promise.all([dial(), dial()]), 20_000, 'two connections')).sort();
   };
-  machine.spawn(client, { name: 'client' });
-  await simulation.run(1_000);
-  slowUntilMs = simulation.nowMs + slowForMs;
-  await simulation.run(ms);
-  return ended;
+  return { first, servers, reachedAfter };
 }
+
+const BOTH = ['10.0.0.11', '10.0.0.12'];
+const ONLY_SECOND = ['10.0.0.12', '10.0.0.12'];
 
 describe('the load balancer', () => {
   it('takes turns between healthy backends', async () => {
@@ -128,79 +133,84 @@ describe('the load balancer', () => {
     for (let at = 0; at < 4; at++) expect(await ask()).toBe('2');
   });
 
-  it('stops leading to a machine without power within three seconds', async () => {
+  it('retries only once', async () => {
+    const { backends, ask } = await site(['1', '2', '3']);
+    backends.get('1')!.kill('KILL');
+    backends.get('2')!.kill('KILL');
+    expect(new Set([await ask(), await ask(), await ask(), await ask()])).toEqual(new Set(['3', 'ECONNRESET']));
+  });
+
+  it('uses a machine without power for 10 to 12 seconds', async () => {
     const { simulation, ask } = await site(['1', '2']);
     simulation.powerOff('1');
-    await simulation.run(3_000);
+    await simulation.run(9_000);
+    expect([await ask(500), await ask(500)].sort()).toEqual(['2', 'ETIMEDOUT']);
+    await simulation.run(2_500);
     for (let at = 0; at < 4; at++) expect(await ask()).toBe('2');
   });
 
-  it('refuses as its backends do when none is well, rather than to leave clients hanging', async () => {
+  it('leads whoever waits at a silent machine on to another after five seconds', async () => {
+    const { simulation, ask } = await site(['1', '2']);
+    simulation.powerOff('1');
+    const startedMs = simulation.nowMs;
+    expect([await ask(10_000), await ask(10_000)]).toEqual(['2', '2']);
+    expect(Math.round((simulation.nowMs - startedMs) / 1_000)).toBe(5);
+  });
+
+  it('hangs up while no backend is up, even if one would respond', async () => {
     const { simulation, backends, start, ask } = await site(['1', '2']);
-    simulation.powerOff('2');
-    backends.get('1')!.kill('KILL');
-    await simulation.run(5_000);
-    for (let at = 0; at < 3; at++) expect(await ask()).toBe('ECONNREFUSED');
+    for (const child of backends.values()) child.kill('KILL');
+    await simulation.run(7_500);
     await start('1');
-    await simulation.run(1_500);
+    await simulation.run(2_000);
+    expect(await ask()).toBe('ECONNRESET');
+    await simulation.run(2_000);
     expect(await ask()).toBe('1');
   });
 
-  it('ends sessions with a machine that has gone silent, so that they begin again elsewhere', async () => {
+  it('forwards to an only backend whatever its health', async () => {
+    const { simulation, backends, start, ask } = await site(['1']);
+    backends.get('1')!.kill('KILL');
+    await simulation.run(10_000);
+    expect(await ask()).toBe('ECONNREFUSED');
+    await start('1');
+    expect(await ask()).toBe('1');
+  });
+
+  it('leaves the sessions of a silent machine to their clients', async () => {
     const { simulation, hold } = await site(['1', '2']);
     const [one, other] = [await hold(), await hold()];
     const [silent, well] = one.peerName === '1' ? [one, other] : [other, one];
     simulation.powerOff('1');
-    await simulation.run(4_000);
-    expect(silent.endedBy()).toBe('ECONNRESET');
-    expect(well.endedBy()).toBeUndefined();
-  });
-
-  it.each([[['1']], [['1', '2', '3']]])('keeps the sessions while all of %j miss their checks for a few seconds', async (names) => {
-    const { simulation, hold } = await site(names);
-    const sessions = [await hold(), await hold(), await hold()];
-    simulation.partition(['load-balancer'], names);
-    await simulation.run(5_000);
-    simulation.heal();
+    await simulation.run(40_000);
+    expect(silent.endedBy()).toBeUndefined();
     await simulation.run(15_000);
-    expect(sessions.flatMap((session) => session.endedBy() ?? [])).toEqual([]);
+    expect([silent.endedBy(), well.endedBy()]).toEqual(['ETIMEDOUT', undefined]);
   });
 
-  it.each(['stays off', 'comes back'])('ends the sessions of its only backend if that loses power and %s', async (outcome) => {
-    const { simulation, hold } = await site(['1']);
-    const session = await hold();
-    simulation.powerOff('1');
-    await simulation.run(4_000);
-    if (outcome === 'comes back') await simulation.powerOn({ name: '1', address: '10.0.0.11', zone: 'a' });
-    await simulation.run(8_000);
-    expect(session.endedBy()).toBe('ECONNRESET');
+  it('needs three failed checks to drop a server, and two passed ones to use it again', async () => {
+    const { first, reachedAfter } = await apiServers();
+    first.status = 500;
+    expect(await reachedAfter(4_000)).toEqual(BOTH);
+    expect(await reachedAfter(2_000)).toEqual(ONLY_SECOND);
+    first.status = 200;
+    expect(await reachedAfter(2_000)).toEqual(ONLY_SECOND);
+    expect(await reachedAfter(2_000)).toEqual(BOTH);
   });
 
-  it('has more patience with an API server that is slow to answer, as one is that asks a dead etcd member, but not for long', async () => {
-    expect(await endedWhileSlow(2_050, 10_000)).toBe(0);
-    expect(await endedWhileSlow(10_000, 2_500)).toBe(0);
-    expect(await endedWhileSlow(10_000, 4_500)).toBe(1);
+  it.each([
+    [9_000, BOTH],
+    [13_000, ONLY_SECOND],
+  ])('gives a check ten seconds: a server that takes %i ms leaves %j', async (delayMs, reached) => {
+    const { first, reachedAfter } = await apiServers();
+    first.delayMs = delayMs;
+    expect(await reachedAfter(60_000)).toEqual(reached);
   });
 
-  it('leads whoever waits at a machine that has just gone silent on to another', async () => {
-    const { simulation, ask } = await site(['1', '2']);
-    simulation.powerOff('1');
-    const startedMs = simulation.nowMs;
-    expect(await Promise.all([ask(10_000), ask(10_000)])).toEqual(['2', '2']);
-    expect(simulation.nowMs - startedMs).toBeLessThanOrEqual(4_000);
-  });
-
-  it('ends what waits at a silent machine once another is well', async () => {
-    const { simulation, start, ask } = await site(['1', '2']);
-    simulation.powerOff('1');
-    simulation.powerOff('2');
-    await simulation.run(5_000);
-    const startedMs = simulation.nowMs;
-    const waiting = [ask(60_000), ask(60_000)];
-    await simulation.run(500);
-    await start('2');
-    for (const answer of await Promise.all(waiting)) expect(['2', 'ECONNRESET', 'ECONNREFUSED']).toContain(answer);
-    expect(simulation.nowMs - startedMs).toBeLessThan(10_000);
-    expect(await ask()).toBe('2');
+  it("doesn't retry a connection that a frozen server's kernel has accepted", async () => {
+    const { servers, reachedAfter } = await apiServers();
+    servers[0]!.kill('STOP');
+    expect(await reachedAfter(0)).toEqual(['10.0.0.12', 'TLS handshake timeout']);
+    expect(await reachedAfter(2_000)).toEqual(ONLY_SECOND);
   });
 });

@@ -61,6 +61,7 @@ export const compare: Catalogue['compare'] = {
     noQuorum: (answering, members) => `${answering} von ${counted(members, 'Member', 'Membern')} ist kein Quorum.`,
     noServer: () => 'etcd hat sein Quorum, aber kein API-Server ist bereit.',
   },
+  unnoticed: 'Der Load Balancer nutzt noch einen ausgefallenen, also kann kubectl hängen.',
   brief: { starts: 'startet', works: 'läuft', noLeader: 'kein Leader', noQuorum: 'kein Quorum', noServer: 'kein API-Server' },
   answer: {
     again: 'Ein Cluster bemerkt eine Änderung erst nach einigen Sekunden. Führe kubectl noch einmal aus.',

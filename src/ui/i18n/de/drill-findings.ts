@@ -201,7 +201,7 @@ export const drillFindings: Catalogue['drillFindings'] = {
   leaderElection: {
     summary: (_name, _machine, detail) => `Für \`${detail}\` muss ein neuer Leader gewählt werden`,
     cause: (_name, machine, detail) =>
-      `\`${machine}\` war der Leader für \`${detail}\`. Diese Arbeit ruht, bis eine andere Instanz gewählt ist.`,
+      `\`${machine}\` war der Leader für \`${detail}\`. Diese Arbeit ruht, bis eine andere Instanz gewählt ist. Anfragen und Watches, die noch an die Maschine gehen, hängen bis zu ihrem Timeout.`,
     cure: 'Eine kurze Pause ist normal. Lass Clients ihre Anfragen wiederholen.',
   },
   addressMoves: {
@@ -213,7 +213,7 @@ export const drillFindings: Catalogue['drillFindings'] = {
   failover: {
     summary: 'Einige API-Anfragen schlagen fehl, bis der Ausfall erkannt ist',
     cause: (_name, machine) =>
-      `Anfragen und Watches an \`${machine}\` schlagen fehl, bis ein Health Check oder ein Timeout den Ausfall zeigt.`,
+      `Anfragen und Watches an \`${machine}\` schlagen fehl, bis ein Health Check oder ein Timeout den Ausfall zeigt. Ein Kubelet, das damit verbunden war, erfährt 45\u00a0s lang nichts von neuen Pods.`,
     cure: 'Eine kurze Pause ist normal. Lass Clients ihre Anfragen wiederholen und den Load Balancer häufig prüfen.',
   },
   unaffected: {

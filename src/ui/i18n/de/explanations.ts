@@ -36,7 +36,7 @@ export const explanations: Catalogue['explanations'] = {
   },
   links: {
     station: 'Überträgt die Anfragen von kubectl auf dem Weg zu einem API-Server.',
-    backend: 'Der Load Balancer leitet Verbindungen an diesen API-Server weiter und prüft jede Sekunde, ob er bereit ist.',
+    backend: 'Der Load Balancer leitet Verbindungen an diesen API-Server weiter und prüft alle zwei Sekunden, ob er bereit ist.',
     spare: 'Überträgt gerade keine API-Anfragen, weil sich die Clients mit einer anderen Maschine verbinden.',
     worker: 'Kubelet und kube-proxy erreichen die API-Server über den Load Balancer.',
     raft: 'Verbindet zwei etcd-Member. Der Leader sendet Schreibvorgänge und Heartbeats, die Follower bestätigen sie.',

@@ -35,7 +35,7 @@ export const story: Catalogue['story'] = {
     elected: (machine, term, afterMs, together, members) =>
       `${machine} wird zum Leader für Term ${term} gewählt, ${seconds(afterMs)}\u00a0s nach dem Ausfall. ${together} von ${members} Membern sind ein Quorum: Schreiben funktioniert wieder, und keine committete Änderung geht verloren.`,
     backends: (healthy, all) =>
-      `Der Load Balancer schickt Anfragen an ${healthy} von ${all} API-Servern, also funktioniert kubectl weiter.`,
+      `Der Load Balancer schickt Anfragen ab jetzt an ${healthy} von ${all} API-Servern, also muss kubectl nicht mehr auf den ausgefallenen warten.`,
     leaseTaken: (component, machine) =>
       `Die Lease von ${component} ist abgelaufen. Der Standby auf ${machine} hat sie übernommen und ist jetzt aktiv.`,
     notReady: (machine) => `Der Node ${machine} ist NotReady, weil sein Kubelet die Lease nicht mehr erneuert.`,

@@ -46,7 +46,7 @@ export const topology: Catalogue['topology'] = {
   },
   effects: {
     planeSurvived: (isStacked, others) =>
-      `${isStacked ? 'Ein API-Server und ein etcd-Member fallen aus' : 'Ein API-Server fällt aus, etcd ist nicht betroffen'}. Der Load Balancer schickt Anfragen an ${others === 1 ? 'den anderen' : `die anderen ${others}`}. Lief dort der aktive Scheduler oder Controller-Manager, übernimmt nach etwa 15\u00a0s eine Standby-Instanz.`,
+      `${isStacked ? 'Ein API-Server und ein etcd-Member fallen aus' : 'Ein API-Server fällt aus, etcd ist nicht betroffen'}. Nach etwa 10\u00a0s schickt der Load Balancer Anfragen nur noch an ${others === 1 ? 'den anderen' : `die anderen ${others}`}. Lief dort der aktive Scheduler oder Controller-Manager, übernimmt nach etwa 15\u00a0s eine Standby-Instanz.`,
     planeTooMany: (left, members, quorum) =>
       `Dann ${left === 1 ? 'bleibt' : 'bleiben'} ${left} von ${members} Membern, das Quorum ist aber ${quorum}. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt. ${PODS_GO_ON}.`,
     onlyPlane: `Er ist der einzige. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt. ${PODS_GO_ON}.`,

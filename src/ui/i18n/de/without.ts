@@ -16,7 +16,7 @@ export const without: Catalogue['without'] = {
   },
   components: {
     apiserver: (others) =>
-      `Der Load Balancer schickt Anfragen an ${others === 1 ? 'den anderen API-Server' : `die anderen ${others} API-Server`}, also funktioniert kubectl weiter.`,
+      `kubectl funktioniert weiter, kann aber hängen, bis der Load Balancer es bemerkt. Dann nutzt er nur ${others === 1 ? 'den anderen API-Server' : `die anderen ${others} API-Server`}.`,
     onlyApiserver: 'Kein anderer API-Server ist verfügbar, also schlagen alle API-Anfragen fehl. Pods laufen weiter.',
     displaced: 'Ein Failover ist nicht nötig, denn eine andere Instanz hält die Lease bereits.',
     'kube-scheduler': {
@@ -47,7 +47,7 @@ export const without: Catalogue['without'] = {
       'Diese Maschine leitet keine Verbindungen mehr weiter. Hält sie die virtuelle IP, wechselt diese nur, wenn ein Health-Check den Ausfall bemerkt.',
   },
   machines: {
-    plane: 'Der Load Balancer überspringt diesen API-Server, und Standby-Instanzen übernehmen die Leases dieses Nodes.',
+    plane: 'Der Load Balancer überspringt diesen API-Server nach etwa 10\u00a0s, und Standby-Instanzen übernehmen die Leases dieses Nodes.',
     onlyPlane: 'Kein anderer API-Server ist verfügbar. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt.',
     worker:
       'Der Node wird nach etwa 50\u00a0s NotReady. 5 Minuten später werden seine Pods geräumt, und ihre Controller ersetzen sie auf anderen Nodes.',
@@ -71,7 +71,7 @@ export const without: Catalogue['without'] = {
     station: 'kubectl kann sich nicht verbinden. Der Cluster ist nicht betroffen.',
     backend: (others) =>
       others > 0
-        ? `Nach zwei fehlgeschlagenen Health-Checks schickt der Load Balancer Anfragen nur noch an ${others === 1 ? 'den anderen' : `die anderen ${others}`} API-Server.`
+        ? `Nach drei fehlgeschlagenen Health-Checks, also etwa 10\u00a0s, schickt der Load Balancer Anfragen nur noch an ${others === 1 ? 'den anderen' : `die anderen ${others}`} API-Server.`
         : 'Der Load Balancer erreicht keinen API-Server mehr, also schlägt kubectl fehl.',
     worker:
       'Das Kubelet erreicht den API-Server nicht mehr. Der Node wird nach etwa 50\u00a0s NotReady, und 5 Minuten später werden seine Pods geräumt.',

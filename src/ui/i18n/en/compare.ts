@@ -62,6 +62,7 @@ export const english = {
     noQuorum: (answering: number, members: number) => `${answering} of ${counted(members, 'member', 'members')} isn’t a quorum.`,
     noServer: () => 'etcd has quorum, but no API server is ready.',
   },
+  unnoticed: 'The load balancer still uses a failed one, so kubectl can hang.',
   brief: { starts: 'starting', works: 'working', noLeader: 'no leader', noQuorum: 'no quorum', noServer: 'no API server' },
   answer: {
     again: 'A cluster takes a few seconds to detect a change. Run kubectl again.',

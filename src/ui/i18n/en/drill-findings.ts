@@ -203,7 +203,7 @@ export const english = {
   leaderElection: {
     summary: (_name: string, _machine: string, detail: string) => `A new leader has to be elected for \`${detail}\``,
     cause: (_name: string, machine: string, detail: string) =>
-      `\`${machine}\` was the leader for \`${detail}\`. That work pauses until another instance has been elected.`,
+      `\`${machine}\` was the leader for \`${detail}\`. That work pauses until another instance has been elected. Requests and watches that still go to the machine hang until they time out.`,
     cure: 'A short pause is normal. Let clients retry their requests.',
   },
   addressMoves: {
@@ -215,7 +215,7 @@ export const english = {
   failover: {
     summary: 'Some API requests fail until the machine is marked as down',
     cause: (_name: string, machine: string) =>
-      `Requests and watches that go to \`${machine}\` fail until a health check or a timeout shows that it’s down.`,
+      `Requests and watches that go to \`${machine}\` fail until a health check or a timeout shows that it’s down. A kubelet that was connected to it learns of no new pods for 45\u00a0s.`,
     cure: 'A short pause is normal. Let clients retry their requests, and keep the load balancer’s health checks frequent.',
   },
   unaffected: {

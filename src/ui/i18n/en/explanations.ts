@@ -38,7 +38,7 @@ export const english = {
   /** The traffic on each kind of link between machines. */
   links: {
     station: 'Carries kubectl’s requests on their way to an API server.',
-    backend: 'The load balancer forwards connections to this API server, and checks its health every second.',
+    backend: 'The load balancer forwards connections to this API server, and checks its health every two seconds.',
     worker: 'The kubelet and kube-proxy reach the API servers through the load balancer.',
     spare: 'Carries no API requests now, because clients connect to another machine.',
     raft: 'Connects two etcd members. The leader sends writes and heartbeats, and followers acknowledge them.',

@@ -35,7 +35,7 @@ export const english = {
     elected: (machine: string, term: number, afterMs: number, together: number, members: number) =>
       `${machine} is elected leader for term ${term}, ${seconds(afterMs)}\u00a0s after the failure. ${together} of ${members} members form a quorum, so writes resume and no committed write is lost.`,
     backends: (healthy: number, all: number) =>
-      `The load balancer sends requests to ${healthy} of ${all} API servers, so kubectl keeps working.`,
+      `The load balancer sends requests to ${healthy} of ${all} API servers from now on, so kubectl no longer has to wait for the failed one.`,
     leaseTaken: (component: string, machine: string) =>
       `The ${component} lease has expired. The standby on ${machine} has acquired it and is now active.`,
     notReady: (machine: string) => `The node ${machine} is NotReady, because its kubelet has stopped renewing its lease.`,

@@ -48,7 +48,7 @@ export const english = {
   },
   effects: {
     planeSurvived: (isStacked: boolean, others: number) =>
-      `You lose ${isStacked ? 'an API server and an etcd member' : 'an API server, but etcd isn’t affected'}. The load balancer sends requests to the ${others === 1 ? 'other one' : `other ${others}`}. If the active scheduler or controller manager ran there, a standby takes over in about 15\u00a0s.`,
+      `You lose ${isStacked ? 'an API server and an etcd member' : 'an API server, but etcd isn’t affected'}. After about 10\u00a0s, the load balancer sends requests only to the ${others === 1 ? 'other one' : `other ${others}`}. If the active scheduler or controller manager ran there, a standby takes over in about 15\u00a0s.`,
     planeTooMany: (left: number, members: number, quorum: number) =>
       `That leaves ${left} of ${members} members, and quorum is ${quorum}. kubectl fails, and no pods are scheduled or replaced. ${PODS_GO_ON}.`,
     onlyPlane: `It’s the only one, so kubectl fails, and no pods are scheduled or replaced. ${PODS_GO_ON}.`,

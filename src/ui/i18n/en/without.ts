@@ -17,7 +17,7 @@ export const english = {
   },
   components: {
     apiserver: (others: number) =>
-      `The load balancer sends requests to the ${others === 1 ? 'other API server' : `other ${others} API servers`}, so kubectl keeps working.`,
+      `kubectl keeps working, but can hang until the load balancer notices. Then only the ${others === 1 ? 'other API server is' : `other ${others} API servers are`} used.`,
     onlyApiserver: 'No other API server is available, so all API requests fail. Running pods keep running.',
     displaced: 'No failover is needed, because another instance already holds the Lease.',
     'kube-scheduler': {
@@ -45,7 +45,7 @@ export const english = {
     haproxy: 'This machine stops forwarding connections. If it holds the virtual IP, that moves only if a health check notices.',
   },
   machines: {
-    plane: 'The load balancer skips this API server, and standbys take over any Leases held here.',
+    plane: 'The load balancer skips this API server after about 10\u00a0s, and standbys take over any Leases held here.',
     onlyPlane: 'No other API server is available, so kubectl fails, and no pods are scheduled or replaced.',
     worker:
       'The node becomes NotReady after about 50\u00a0s. Its pods are evicted 5 minutes later, and their controllers replace them on other nodes.',
@@ -71,7 +71,7 @@ export const english = {
     station: 'kubectl can’t connect. The cluster isn’t affected.',
     backend: (others: number) =>
       others > 0
-        ? `After two failed health checks, the load balancer sends requests only to the other ${others === 1 ? 'API server' : `${others} API servers`}.`
+        ? `After three failed health checks, or about 10\u00a0s, the load balancer sends requests only to the other ${others === 1 ? 'API server' : `${others} API servers`}.`
         : 'The load balancer can’t reach any API server, so kubectl fails.',
     worker:
       'The kubelet can’t reach the API server. The node becomes NotReady after about 50\u00a0s, and its pods are evicted 5 minutes later.',

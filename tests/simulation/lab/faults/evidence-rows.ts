@@ -108,7 +108,7 @@ export const FAULT_ROWS: readonly Row[] = [
     at: { ...CONTROL_PLANE, component: 'kube-apiserver' },
     evidence: [
       [DIRECTLY, /Unable to connect to the server: net\/http: TLS handshake timeout/],
-      [BALANCER, /is down, reason: Layer7 timeout/],
+      [BALANCER, /is down, reason: Layer6 timeout/],
     ],
   },
   {

@@ -124,7 +124,7 @@ describe('the story of a lost leader', () => {
       [1_000, lost],
       [3_000, { ...led, b: { off: true } }],
     ]);
-    expect(textsOf(story).join(' ')).not.toMatch(/form a quorum|kubectl keeps working/);
+    expect(textsOf(story).join(' ')).not.toMatch(/form a quorum|kubectl no longer has to wait/);
     expect(story).toMatchObject({ phase: 'waiting', hasQuorum: false });
   });
 

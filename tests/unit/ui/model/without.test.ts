@@ -27,7 +27,7 @@ describe('what follows when a member of etcd goes', () => {
 });
 
 test('a component is missed as far as nobody else does its work', () => {
-  expect(describeComponentLoss('kube-apiserver', 'cp-1', whole)).toContain('to the other 2 API servers, so kubectl keeps working');
+  expect(describeComponentLoss('kube-apiserver', 'cp-1', whole)).toContain('Then only the other 2 API servers are used');
   expect(describeComponentLoss('kube-apiserver', 'cp-1', seen([plane(1), off(plane(2))]))).toContain('No other API server is available');
   expect(describeComponentLoss('kube-scheduler', 'cp-2', whole)).toContain('A standby takes over');
   expect(describeComponentLoss('kube-scheduler', 'cp-1', whole)).toContain('is on standby');
@@ -36,7 +36,7 @@ test('a component is missed as far as nobody else does its work', () => {
 
 test('a machine takes with it what runs on it', () => {
   expect(describeMachineLoss(planes[0]!, whole)).toBe(
-    'The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected. The load balancer skips this API server, and standbys take over any Leases held here.',
+    'The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected. The load balancer skips this API server after about 10\u00a0s, and standbys take over any Leases held here.',
   );
   expect(describeMachineLoss(workers[0]!, whole)).toContain('replace them on other nodes');
   expect(describeMachineLoss(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');

@@ -22,6 +22,7 @@
   <span class={verdict} aria-hidden="true"><Icon name={MARKS[verdict]} /></span>
   <b>{texts.verdicts[verdict]}</b>
   {texts.because[verdict](reach.together, reach.members, side.servers)}
+  {#if verdict === 'works' && side.hasUnnoticedFailure}{texts.unnoticed}{/if}
 </p>
 <div class="asked breakable" role="status">
   <p><span class="prompt">$</span> {line}</p>

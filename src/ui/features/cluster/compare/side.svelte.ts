@@ -34,6 +34,8 @@ export class Side {
   readonly servers = $derived(
     Math.min(healthyBackends(this.#machines).healthy, this.#machines.filter((each) => isServing(each, 'kube-apiserver')).length),
   );
+  /** Whether the load balancer has yet to notice that an API server has failed. */
+  readonly hasUnnoticedFailure = $derived(healthyBackends(this.#machines).healthy > this.servers);
   readonly verdict: Verdict = $derived.by(() => {
     if (this.view.phase !== 'ready') return 'starts';
     if (!this.reach.hasQuorum) return 'noQuorum';

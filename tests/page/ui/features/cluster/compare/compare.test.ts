@@ -93,7 +93,7 @@ describe('comparing two shapes', () => {
       await region('Left').getByText('0 of 1 member isn’t a quorum').waitFor();
       await region('Right').getByText('etcd is healthy, and 1 API server is ready').waitFor();
       const offMs = await timeOf('Right');
-      await until('the load balancer has checked', async () => (await timeOf('Right')) > offMs + 10_000);
+      await until('the load balancer has checked', async () => (await timeOf('Right')) > offMs + 13_000);
       await button('Run kubectl in both').click();
       await region('Right').getByText('deployment.apps/shop-1 created').waitFor();
       await region('Left').locator('.refused').waitFor();
