@@ -102,7 +102,8 @@ export function createRequestClients(init: Process, path: string): RequestClient
     if (known) return known;
     // A request with its own Authorization header is sent without the client certificate, which would take precedence over its token.
     const { identity: _, token: _token, ...bare } = whole;
-    const connect = (): RestClient => restClient({ network, clock, files, config: hasOwnCredentials ? bare : whole, userAgent: 'tabernetes' });
+    const connect = (): RestClient =>
+      restClient({ network, clock, files, config: hasOwnCredentials ? bare : whole, userAgent: 'tabernetes' });
     const made: PooledClient = { client: connect(), requests: 0 };
     if (key === PAGE_KEY) made.stopChecks = keepOnReadyServer(clock, made, connect);
     clients.set(key, made);

@@ -33,14 +33,11 @@ describe('a cluster of three control plane nodes that loses two', () => {
       expect(answer!.stderr).toContain('rpc error: code = DeadlineExceeded desc = context deadline exceeded');
     });
 
-    await step(
-      'has the load balancer close connections once no API server is ready',
-      async () => {
-        await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
-        const answer = await student.attempt('kubectl create configmap lost', 30_000);
-        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/: EOF\n$/) as string });
-      },
-    );
+    await step('has the load balancer close connections once no API server is ready', async () => {
+      await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
+      const answer = await student.attempt('kubectl create configmap lost', 30_000);
+      expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/: EOF\n$/) as string });
+    });
 
     await step('still answers lists from cache', async () => {
       const answer = await student.attempt(`${direct} get --raw '/api/v1/nodes?resourceVersion=0'`, 10_000);

@@ -151,9 +151,11 @@ describe('the load balancer', () => {
 
   it('leads whoever waits at a silent machine on to another after five seconds', async () => {
     const { simulation, ask } = await site(['1', '2']);
+    // Connect to both first, because a machine that isn't in the ARP cache is unreachable after only three seconds.
+    await Promise.all([ask(), ask()]);
     simulation.powerOff('1');
     const startedMs = simulation.nowMs;
-    expect([await ask(10_000), await ask(10_000)]).toEqual(['2', '2']);
+    expect(await Promise.all([ask(10_000), ask(10_000)])).toEqual(['2', '2']);
     expect(Math.round((simulation.nowMs - startedMs) / 1_000)).toBe(5);
   });
 

@@ -67,8 +67,11 @@ export async function checkPort(network: Network, address: Address, port: number
 }
 
 /** Returns a client for `checkHttp`, whose connections have their own timeout. */
-export const createCheckClient = ({ network, clock }: Process, target: { address: Address; port: number }, options: DialOptions): HttpClient =>
-  createHttpClient({ dial: (address, port) => network.dial(address, port, withHandshakeLimit(options)) }, clock, target);
+export const createCheckClient = (
+  { network, clock }: Process,
+  target: { address: Address; port: number },
+  options: DialOptions,
+): HttpClient => createHttpClient({ dial: (address, port) => network.dial(address, port, withHandshakeLimit(options)) }, clock, target);
 
 export async function checkHttp(client: HttpClient, request: HttpRequest, expected: Expectation): Promise<CheckResult> {
   try {

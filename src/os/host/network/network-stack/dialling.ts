@@ -208,7 +208,8 @@ export function createDiallers(parts: StackParts): Diallers {
     const sessionKey = isTls ? sessionKeyOf(requested.address, requested.port, options) : '';
     const hello = isTls ? helloFor(requested.address, options, sessionKey) : undefined;
     const local: Endpoint = { address: staysHere ? LOOPBACK : own, port: namespaces.ephemeralPort(space) };
-    const timedOut = (): void => fail(dial.id, dial.awaitsHandshake ? handshakeTimeout() : new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
+    const timedOut = (): void =>
+      fail(dial.id, dial.awaitsHandshake ? handshakeTimeout() : new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
     const stopTimer = timers.set(options.timeoutMs ?? DIAL_TIMEOUT_MS, () => queue.enqueue(timedOut));
     const unregister = scope.hold('connection', () => {
       stopTimer();
