@@ -48,9 +48,19 @@ export async function backendsOf({ lab }: Student): Promise<Record<string, boole
   return balancer.components.find(({ name }) => name === 'load-balancer')!.facts!['backends'] as Record<string, boolean>;
 }
 
-/** Waits until every API server that is on is ready. */
+/** The longest that the load balancer takes to use a ready server: a check that times out, and two that pass, each after a pause. */
+const RISE_MS = 6_000;
+
+/** Waits until every API server that is on is ready, and the lab's load balancer has had time to notice. */
 export async function everyApiServerReady(student: Student, limitMs = 180_000): Promise<void> {
   for (const { name, power, roles } of await student.lab.machines.list())
     if (power === 'on' && roles[0] === 'control-plane')
       await student.eventually(`the API server of ${name} is ready`, limitMs, () => isReadyAt(student, name));
+  const isBehind = async (): Promise<boolean> => {
+    const machines = await student.lab.machines.list();
+    const balancer = machines.flatMap(({ components }) => components).find(({ name }) => name === 'load-balancer');
+    const backends = (balancer?.facts?.['backends'] ?? {}) as Record<string, boolean>;
+    return Object.keys(backends).length > 1 && machines.some(({ address, power }) => power === 'on' && backends[address] === false);
+  };
+  for (let waitedMs = 0; waitedMs < RISE_MS && (await isBehind()); waitedMs += 500) await student.simulation.run(500);
 }

@@ -148,7 +148,7 @@ describe('a snapshot restored on three members', () => {
       await student.eventually('all are stopped', 120_000, () =>
         hosts.every((host) => componentsOf(student, host, 'kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager') === 0),
       );
-      expect((await student.run('kubectl get nodes')).stderr).toContain('was refused - did you specify the right host or port?');
+      expect((await student.run('kubectl get nodes')).stderr).toContain('Unable to connect to the server: EOF');
     });
 
     await step('is restored on each host under its own name, from the same file', async () => {
