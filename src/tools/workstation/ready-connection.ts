@@ -3,7 +3,7 @@
  * takes 45 s to give up on a silent one, or stays on one that has lost its etcd. The page would show old data for all that time.
  */
 import type { RestClient } from '#client';
-import type { Clock, HttpResponse, Stop } from '#host';
+import type { Address, Clock, HttpResponse, Stop } from '#host';
 import { ignoreFailure } from '#stdlib';
 
 const CHECK_EVERY_MS = 2_000;
@@ -28,27 +28,37 @@ function askReadyz(client: RestClient, timeoutMs: number): Promise<HttpResponse 
 const isReady = (response: HttpResponse | undefined): response is HttpResponse => response !== undefined && response.status < 500;
 
 /**
- * Replaces `holder.client` when its API server isn't ready and a new connection reaches one that is. Closing the old client ends its
- * watches, which then start again. Without a load balancer there's no other server to reach, so the checks stop.
+ * Replaces `holder.client` when its API server isn't ready and a new connection reaches another one that is. Closing the old client ends
+ * its watches, which then start again. Without a load balancer there's no other server to reach, so the checks stop.
  */
 export function keepOnReadyServer(clock: Clock, holder: { client: RestClient }, connect: () => RestClient): Stop {
   let isStopped = false;
   let isChecking = false;
   let heardMs = clock.monotonicMs();
+  /** The API server that last responded to `holder.client`. */
+  let server: Address | undefined;
   const stop = (): void => {
     isStopped = true;
     stopTimer();
   };
   const move = async (): Promise<boolean> => {
     let spare = connect();
-    const isBetter = isReady(await askReadyz(spare, SPARES.timeoutMs)) && !isStopped;
-    if (isBetter) [holder.client, spare] = [spare, holder.client];
+    const response = await askReadyz(spare, SPARES.timeoutMs);
+    // If the same server is back, the old connection continues, and so do its watches.
+    const isBetter = isReady(response) && response.peer?.backend !== server && !isStopped;
+    if (isBetter) {
+      [holder.client, spare] = [spare, holder.client];
+      server = response.peer?.backend;
+    }
     spare.close();
     return isBetter;
   };
   const check = async (): Promise<void> => {
     const response = await askReadyz(holder.client, CHECK_TIMEOUT_MS);
-    if (response) heardMs = clock.monotonicMs();
+    if (response) {
+      heardMs = clock.monotonicMs();
+      server = response.peer?.backend;
+    }
     if (isReady(response)) return response.peer?.backend === response.peer?.address ? stop() : undefined;
     for (let tried = 0; tried < SPARES.count; tried++) if (isStopped || (await move())) return;
     if (clock.monotonicMs() - heardMs < SILENCE_MAX_MS) return;
