@@ -44,8 +44,11 @@ export function describeComponentLoss(name: string, machine: string, seen: Clust
   const { components: words } = withoutTexts();
   const others = othersServing(name, machine, seen);
   switch (name) {
-    case 'etcd':
-      return describeMemberLoss(machine, seen);
+    case 'etcd': {
+      const loss = describeMemberLoss(machine, seen);
+      const isOneOfStacked = seen.machines.get(machine)?.roles.includes('control-plane') && others > 0;
+      return loss && isOneOfStacked ? `${loss} ${withoutTexts().member.stacked}` : loss;
+    }
     case 'kube-apiserver':
       return others > 0 ? words.apiserver(others) : words.onlyApiserver;
     case 'cloud-controller-manager':

@@ -64,7 +64,7 @@ export const compare: Catalogue['compare'] = {
   unnoticed: 'Der Load Balancer nutzt noch einen ausgefallenen, also kann kubectl hängen.',
   brief: { starts: 'startet', works: 'läuft', noLeader: 'kein Leader', noQuorum: 'kein Quorum', noServer: 'kein API-Server' },
   answer: {
-    again: 'Ein Cluster bemerkt eine Änderung erst nach einigen Sekunden. Führe kubectl noch einmal aus.',
+    again: 'Ein Cluster bemerkt einen Ausfall erst nach etwa 10\u00a0s, manchmal später. Führe kubectl noch einmal aus.',
     unasked: 'kubectl wurde noch nicht ausgeführt.',
     waits: 'kubectl wartet …',
     paused: 'Die Zeit ist angehalten. Die Antwort kommt, sobald du fortsetzt.',
@@ -87,7 +87,7 @@ export const compare: Catalogue['compare'] = {
       zone: 'Eine von drei Zonen fällt aus',
     },
     outcomes: {
-      works: 'kubectl funktioniert',
+      works: 'kubectl läuft nach einer Pause',
       oneServer: 'ein API-Server genügt',
       noQuorum: 'kein Quorum: kubectl schlägt fehl',
       noServer: 'kein API-Server: kubectl schlägt fehl',

@@ -1,7 +1,7 @@
 /** The German translation of ../en/explanations.ts. */
 import type { Catalogue } from '../catalogue.ts';
 
-const balancer = 'Gibt allen API-Servern eine gemeinsame IP-Adresse und leitet jede Verbindung an einen weiter, der bereit ist.';
+const balancer = 'Gibt allen API-Servern eine gemeinsame IP-Adresse und leitet jede Verbindung an einen weiter, den er für gesund hält.';
 
 export const explanations: Catalogue['explanations'] = {
   components: {

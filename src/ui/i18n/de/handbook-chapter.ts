@@ -176,7 +176,7 @@ export const german: Translated<typeof english> = {
       replicas: [
         'Mehrere Control-Plane-Nodes',
         'Fällt der einzige Control-Plane-Node aus, laufen die Pods weiter. Du kannst aber nichts mehr ändern, und der Cluster ersetzt keine verlorenen Pods. Mehrere Control-Plane-Nodes, meist drei, sorgen für **Hochverfügbarkeit** (High Availability, HA).',
-        'Clients und Worker-Nodes erreichen die API-Server über einen **Load Balancer**. Auch er muss hochverfügbar sein, sonst ist er ein Single Point of Failure.',
+        'Clients und Worker-Nodes erreichen die API-Server über einen **Load Balancer**. Einen ausgefallenen Node bemerkt er meist erst nach etwa 10 Sekunden, und bis dahin hängen oder scheitern manche Anfragen. Auch er muss hochverfügbar sein, sonst ist er ein Single Point of Failure.',
       ],
       active: [
         'Welche Replika ist aktiv?',
@@ -190,7 +190,7 @@ export const german: Translated<typeof english> = {
             ['API-Server', 'Alle Instanzen bearbeiten gleichzeitig Anfragen.'],
             [
               'Scheduler und Controller-Manager',
-              'Beide nutzen **Leader Election**. Eine Instanz hält eine Lease und erledigt die Arbeit. Erneuert sie die Lease 15 Sekunden lang nicht, übernimmt eine Standby-Instanz.',
+              'Beide nutzen **Leader Election**. Eine Instanz hält eine Lease und erledigt die Arbeit. Erneuert sie die Lease 15 Sekunden lang nicht, übernimmt eine Standby-Instanz. Läuft der alte Holder nach einem Hänger weiter, arbeitet er noch etwa 10 Sekunden und beendet sich dann.',
             ],
             ['etcd', 'Alle Member speichern die Daten. Raft wählt einen Leader, der die Schreibvorgänge ordnet.'],
           ],

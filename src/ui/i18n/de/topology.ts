@@ -51,7 +51,7 @@ export const topology: Catalogue['topology'] = {
       `Dann ${left === 1 ? 'bleibt' : 'bleiben'} ${left} von ${members} Membern, das Quorum ist aber ${quorum}. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt. ${PODS_GO_ON}.`,
     onlyPlane: `Er ist der einzige. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt. ${PODS_GO_ON}.`,
     hostSurvived: (left, members, quorum) =>
-      `Dann bleiben ${left} von ${members} Membern, und das Quorum ist ${quorum}. War dort der Leader, wählen die anderen in etwa 2\u00a0s einen neuen.`,
+      `Dann bleiben ${left} von ${members} Membern, und das Quorum ist ${quorum}. War dort der Leader, wählen die anderen in etwa 2\u00a0s einen neuen. Bis die API-Server den Ausfall bemerken, können manche Anfragen bis zu 40\u00a0s hängen.`,
     hostTooMany: (left, members, quorum) =>
       `Dann ${left === 1 ? 'bleibt' : 'bleiben'} ${left} von ${members} Membern, das Quorum ist aber ${quorum}. Schreibvorgänge und linearisierbare Lesevorgänge schlagen fehl. ${PODS_GO_ON}.`,
     members: `etcd verliert das Quorum, also schlägt jede Anfrage fehl, die etcd braucht. ${PODS_GO_ON}, und keine gespeicherten Daten gehen verloren.`,

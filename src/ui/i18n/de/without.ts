@@ -10,7 +10,9 @@ export const without: Catalogue['without'] = {
       `etcd hat das Quorum schon verloren: Es braucht ${quorum} von ${members} Membern und hat ${together}. Bis das Quorum zurück ist, schlagen Schreibvorgänge fehl. Pods laufen weiter.`,
     tooFew: (left, members, quorum) =>
       `Dann ${left === 1 ? 'bleibt' : 'bleiben'} ${left} von ${members} Membern. Das Quorum ist ${quorum}, also schlagen Schreibvorgänge fehl. Pods laufen weiter.`,
-    leader: (left) => `Die anderen ${left} Member wählen in etwa 2\u00a0s einen neuen Leader. Deine Pods sind nicht betroffen.`,
+    leader: (left) =>
+      `Die anderen ${left} Member wählen in etwa 2\u00a0s einen neuen Leader. Bis dahin können Schreibvorgänge in einen Timeout laufen. Deine Pods sind nicht betroffen.`,
+    stacked: 'Mit dem stacked etcd von kubeadm antwortet auch der API-Server dieses Nodes nicht mehr, und hier gehaltene Leases laufen ab.',
     follower: (left, members, mayGo) =>
       `Es blieben dann ${left} von ${members} Membern. ${mayGo === 0 ? 'Beim nächsten Ausfall geht das Quorum verloren' : `etcd kann noch ${mayGo} verlieren`}.`,
   },
@@ -81,7 +83,7 @@ export const without: Catalogue['without'] = {
     quorumLost: (together, members) =>
       `Nur noch ${together} von ${members} Membern ${together === 1 ? 'ist' : 'sind'} verbunden. etcd verliert das Quorum, und Schreibvorgänge schlagen fehl.`,
     besideLeader: 'Beide Member erreichen weiter den Leader. Solange er nicht ausfällt, ändert sich nichts.',
-    store: 'Dieser API-Server nutzt die anderen etcd-Member.',
+    store: 'Manche Anfragen hängen, bis dieser API-Server es bemerkt. Dann nutzt er nur noch die anderen etcd-Member.',
     onlyStore: 'Dieser API-Server erreicht etcd nicht mehr und ist deshalb nicht mehr bereit.',
     kubelet: 'kubectl logs und exec schlagen für Pods auf diesem Node fehl. Alles andere funktioniert weiter.',
     pods: 'Pods auf dem einen Node erreichen die Pods auf dem anderen nicht.',

@@ -65,7 +65,7 @@ export const english = {
   unnoticed: 'The load balancer still uses a failed one, so kubectl can hang.',
   brief: { starts: 'starting', works: 'working', noLeader: 'no leader', noQuorum: 'no quorum', noServer: 'no API server' },
   answer: {
-    again: 'A cluster takes a few seconds to detect a change. Run kubectl again.',
+    again: 'A cluster needs about 10\u00a0s to notice a failure, and sometimes longer. Run kubectl again.',
     unasked: 'kubectl hasn’t run yet.',
     waits: 'kubectl is waiting…',
     paused: 'Time is paused. The response arrives when you resume.',
@@ -84,7 +84,7 @@ export const english = {
       zone: 'Lose one of three zones',
     },
     outcomes: {
-      works: 'kubectl works',
+      works: 'kubectl works after a pause',
       oneServer: 'one API server is enough',
       noQuorum: 'no quorum: kubectl fails',
       noServer: 'no API server: kubectl fails',

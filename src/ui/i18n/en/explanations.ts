@@ -1,7 +1,7 @@
 /** Short explanations of machines, components, links and kinds, for beginners. */
 import { defineTexts } from '../active-language.svelte.ts';
 
-const balancer = 'Gives all API servers one IP address, and forwards each connection to one that’s ready.';
+const balancer = 'Gives all API servers one IP address, and forwards each connection to one that it considers healthy.';
 
 export const english = {
   components: {

@@ -172,7 +172,7 @@ export const english = {
       replicas: [
         'Several control plane nodes',
         'If the only control plane node fails, running pods keep running, but you can’t change anything and the cluster can’t replace lost pods. Several control plane nodes, usually three, provide **high availability** (HA).',
-        'Clients and worker nodes reach the API servers through a **load balancer**. It has to be highly available too, or it’s a single point of failure.',
+        'Clients and worker nodes reach the API servers through a **load balancer**. It typically needs about 10 seconds to notice a lost node, and some requests hang or fail until then. It has to be highly available too, or it’s a single point of failure.',
       ],
       active: [
         'Which instance is active?',
@@ -186,7 +186,7 @@ export const english = {
             ['API server', 'All instances handle requests at the same time.'],
             [
               'Scheduler and controller manager',
-              'Each uses **leader election**. One instance holds a Lease and does the work. If it stops renewing the Lease for 15 seconds, a standby instance takes over.',
+              'Each uses **leader election**. One instance holds a Lease and does the work. If it stops renewing the Lease for 15 seconds, a standby instance takes over. An old holder that resumes after a hang keeps working for about 10 seconds, and then exits.',
             ],
             ['etcd', 'All members store the data. Raft elects one leader, which orders the writes.'],
           ],

@@ -53,7 +53,7 @@ export const english = {
       `That leaves ${left} of ${members} members, and quorum is ${quorum}. kubectl fails, and no pods are scheduled or replaced. ${PODS_GO_ON}.`,
     onlyPlane: `It’s the only one, so kubectl fails, and no pods are scheduled or replaced. ${PODS_GO_ON}.`,
     hostSurvived: (left: number, members: number, quorum: number) =>
-      `That leaves ${left} of ${members} members, and quorum is ${quorum}. If it was the leader, the others elect a new one in about 2\u00a0s.`,
+      `That leaves ${left} of ${members} members, and quorum is ${quorum}. If it was the leader, the others elect a new one in about 2\u00a0s. Some requests can hang until the API servers notice, for up to 40\u00a0s.`,
     hostTooMany: (left: number, members: number, quorum: number) =>
       `That leaves ${left} of ${members} members, and quorum is ${quorum}. Writes and linearizable reads fail. ${PODS_GO_ON}.`,
     members: `etcd loses quorum, so every request that needs etcd fails. ${PODS_GO_ON}, and no stored data is lost.`,

@@ -11,7 +11,9 @@ export const english = {
       `etcd has already lost quorum: it needs ${quorum} of ${members} members and has ${together}. Writes fail until it regains quorum. Running pods keep running.`,
     tooFew: (left: number, members: number, quorum: number) =>
       `That leaves ${left} of ${members} members, and quorum is ${quorum}, so writes fail. Running pods keep running.`,
-    leader: (left: number) => `The other ${left} members elect a new leader in about 2\u00a0s. Your pods aren’t affected.`,
+    leader: (left: number) =>
+      `The other ${left} members elect a new leader in about 2\u00a0s, and writes can time out until then. Your pods aren’t affected.`,
+    stacked: 'With kubeadm’s stacked etcd, this node’s API server stops responding too, and any Leases held here expire.',
     follower: (left: number, members: number, mayGo: number) =>
       `${left} of ${members} members would remain. ${mayGo === 0 ? 'If one more fails, etcd loses quorum' : `etcd can lose ${mayGo} more`}.`,
   },
@@ -81,7 +83,7 @@ export const english = {
     quorumLost: (together: number, members: number) =>
       `Only ${together} of ${members} members can still communicate, so etcd loses quorum and writes fail.`,
     besideLeader: 'Both members can still reach the leader, so nothing changes unless the leader fails.',
-    store: 'This API server uses the other etcd members.',
+    store: 'Some requests hang until this API server notices. Then it uses only the other etcd members.',
     onlyStore: 'This API server can’t reach etcd, so it’s no longer ready.',
     kubelet: 'kubectl logs and exec fail for pods on that node. Everything else keeps working.',
     pods: 'Pods on one node can’t reach pods on the other.',

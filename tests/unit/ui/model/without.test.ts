@@ -4,14 +4,23 @@ import { describeComponentLoss, describeMachineLoss, describePodLoss, type Clust
 import { cut, off, plane, planes, seen, whole, workers, balancer } from './topology-fixtures.ts';
 import { LAYOUTS } from './path-fixtures.ts';
 
+const STACKED = 'With kubeadm’s stacked etcd, this node’s API server stops responding too, and any Leases held here expire.';
+
 describe('what follows when a member of etcd goes', () => {
   const without = (name: string, at: ClusterState): string => describeComponentLoss('etcd', name, at);
 
   test('is reckoned from the members that answer', () => {
-    expect(without('cp-1', whole)).toBe('The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected.');
-    expect(without('cp-2', whole)).toBe('2 of 3 members would remain. If one more fails, etcd loses quorum.');
+    expect(without('cp-1', whole)).toBe(
+      `The other 2 members elect a new leader in about 2\u00a0s, and writes can time out until then. Your pods aren’t affected. ${STACKED}`,
+    );
+    expect(without('cp-2', whole)).toBe(`2 of 3 members would remain. If one more fails, etcd loses quorum. ${STACKED}`);
     expect(without('cp-2', seen([plane(1), plane(2), off(plane(3))]))).toContain('That leaves 1 of 3 members, and quorum is 2');
     expect(without('cp-1', seen([plane(1)]))).toContain('This is the only etcd member');
+  });
+
+  test('spares the API servers if the member has its own host', () => {
+    const hosts = planes.map((each) => ({ ...each, roles: ['etcd' as const] }));
+    expect(without('cp-2', seen(hosts))).toBe('2 of 3 members would remain. If one more fails, etcd loses quorum.');
   });
 
   test('counts a member that nobody reaches as little as one that is off', () => {
@@ -36,7 +45,7 @@ test('a component is missed as far as nobody else does its work', () => {
 
 test('a machine takes with it what runs on it', () => {
   expect(describeMachineLoss(planes[0]!, whole)).toBe(
-    'The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected. The load balancer skips this API server after about 10\u00a0s, and standbys take over any Leases held here.',
+    'The other 2 members elect a new leader in about 2\u00a0s, and writes can time out until then. Your pods aren’t affected. The load balancer skips this API server after about 10\u00a0s, and standbys take over any Leases held here.',
   );
   expect(describeMachineLoss(workers[0]!, whole)).toContain('replace them on other nodes');
   expect(describeMachineLoss(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');
@@ -53,7 +62,7 @@ test('a pod comes back if somebody else made it', () => {
 
 test('five members can lose two, and the only control plane node or load balancer takes kubectl with it', () => {
   const five = seen([1, 2, 3, 4, 5].map(plane));
-  expect(describeComponentLoss('etcd', 'cp-2', five)).toBe('4 of 5 members would remain. etcd can lose 1 more.');
+  expect(describeComponentLoss('etcd', 'cp-2', five)).toBe(`4 of 5 members would remain. etcd can lose 1 more. ${STACKED}`);
   expect(describeMachineLoss(plane(1), seen([plane(1)]))).toContain('No other API server is available, so kubectl fails');
   expect(describeMachineLoss(balancer, whole)).toContain('kubectl and the worker nodes can’t reach the API server');
 });
