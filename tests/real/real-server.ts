@@ -15,17 +15,19 @@ import { fetchBody, headersOf, isSuccess, noResponse, parseResponse, poll, type 
 export const API_SERVER_PROGRAMS = ['etcd', 'kube-apiserver'];
 export const CONTROLLER_PROGRAMS = ['kube-controller-manager', 'kube-scheduler'];
 
-const HOST = '127.0.0.1';
+export const HOST = '127.0.0.1';
 const READY_POLL_MS = 100;
-const ADMIN_GROUP = 'kubeadm:cluster-admins';
+export const ADMIN_GROUP = 'kubeadm:cluster-admins';
 /** The API server signs this certificate itself, and appends its authority. */
 export const CERTIFICATE = 'certs/apiserver.crt';
 export const KEY = 'certs/apiserver.key';
 export const EGRESS_SOCKET = 'egress.sock';
 
+export type Flags = Parameters<Sandbox['start']>[1];
+
 export interface RealOptions {
   /** More flags for the API server. */
-  readonly flags?: Parameters<Sandbox['start']>[1];
+  readonly flags?: Flags;
   /** More flags for the controller manager. */
   readonly controllerFlags?: RealOptions['flags'];
   readonly hasControllers: boolean;
@@ -81,27 +83,18 @@ export function startEtcd(sandbox: Sandbox, ports: Ports): string {
   return clientUrl;
 }
 
-function startApiServer(
-  sandbox: Sandbox,
-  ports: Ports,
-  tokens: { readonly admin: string; readonly root: string },
-  flags: RealOptions['flags'],
-): void {
+/** Writes the files that every API server of the sandbox reads, and returns the flags that they have in common. */
+export function prepareApiServers(sandbox: Sandbox, tokenLines: readonly string[]): Flags {
   const write = (name: string, content: string | Buffer): void => writeFileSync(join(sandbox.folder, name), content);
   write('sa.key', generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ type: 'pkcs1', format: 'pem' }));
-  write('tokens.csv', `${tokens.admin},kubernetes-admin,,${ADMIN_GROUP}\n${tokens.root},root,,system:masters\n`);
+  write('tokens.csv', `${tokenLines.join('\n')}\n`);
   // Connections to webhooks, aggregated APIs, nodes and pods go through a proxy whose socket doesn't exist, unless a test serves it.
   const connection = { proxyProtocol: 'HTTPConnect', transport: { uds: { udsName: join(sandbox.folder, EGRESS_SOCKET) } } };
   const egressSelections = ['cluster', 'controlplane'].map((name) => ({ name, connection }));
   write('egress.json', JSON.stringify({ apiVersion: 'apiserver.k8s.io/v1beta1', kind: 'EgressSelectorConfiguration', egressSelections }));
-
-  sandbox.start('kube-apiserver', {
-    'enable-admission-plugins': 'NodeRestriction',
-    ...flags,
-    'etcd-servers': startEtcd(sandbox, ports),
+  return {
     'bind-address': HOST,
     'advertise-address': HOST,
-    'secure-port': ports.api,
     'cert-dir': 'certs',
     'endpoint-reconciler-type': 'none',
     'egress-selector-config-file': 'egress.json',
@@ -112,10 +105,25 @@ function startApiServer(
     'service-account-key-file': 'sa.key',
     'service-account-signing-key-file': 'sa.key',
     'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+  };
+}
+
+function startApiServer(
+  sandbox: Sandbox,
+  ports: Ports,
+  tokens: { readonly admin: string; readonly root: string },
+  flags: RealOptions['flags'],
+): void {
+  sandbox.start('kube-apiserver', {
+    'enable-admission-plugins': 'NodeRestriction',
+    ...flags,
+    ...prepareApiServers(sandbox, [`${tokens.admin},kubernetes-admin,,${ADMIN_GROUP}`, `${tokens.root},root,,system:masters`]),
+    'etcd-servers': startEtcd(sandbox, ports),
+    'secure-port': ports.api,
   });
 }
 
-function writeKubeconfig(sandbox: Sandbox, port: number, token: string): void {
+export function writeKubeconfig(sandbox: Sandbox, port: number, token: string, name = 'kubeconfig'): void {
   const kubeconfig = {
     apiVersion: 'v1',
     kind: 'Config',
@@ -124,23 +132,23 @@ function writeKubeconfig(sandbox: Sandbox, port: number, token: string): void {
     contexts: [{ name: 'real', context: { cluster: 'real', user: 'root' } }],
     'current-context': 'real',
   };
-  writeFileSync(join(sandbox.folder, 'kubeconfig'), JSON.stringify(kubeconfig));
+  writeFileSync(join(sandbox.folder, name), JSON.stringify(kubeconfig));
 }
+
+export const controllerManagerFlags = (sandbox: Sandbox): Flags => ({
+  'use-service-account-credentials': true,
+  'service-account-private-key-file': 'sa.key',
+  'root-ca-file': CERTIFICATE,
+  'flex-volume-plugin-dir': join(sandbox.folder, 'volume-plugins'),
+});
 
 function startControllers(sandbox: Sandbox, flags: RealOptions['flags']): void {
   const common = { kubeconfig: 'kubeconfig', 'secure-port': 0, 'leader-elect': false };
   sandbox.start('kube-scheduler', common);
-  sandbox.start('kube-controller-manager', {
-    ...flags,
-    ...common,
-    'use-service-account-credentials': true,
-    'service-account-private-key-file': 'sa.key',
-    'root-ca-file': CERTIFICATE,
-    'flex-volume-plugin-dir': join(sandbox.folder, 'volume-plugins'),
-  });
+  sandbox.start('kube-controller-manager', { ...flags, ...common, ...controllerManagerFlags(sandbox) });
 }
 
-function connect(sandbox: Sandbox, port: number, token: string): Connection {
+export function connect(sandbox: Sandbox, port: number, token: string): Connection {
   const agent = new Agent({ keepAlive: true });
   const certificate = join(sandbox.folder, CERTIFICATE);
   let ca: string | undefined;
@@ -178,6 +186,15 @@ function connect(sandbox: Sandbox, port: number, token: string): Connection {
   };
 }
 
+export async function bindAdmins(root: Server): Promise<void> {
+  const binding = {
+    metadata: { name: ADMIN_GROUP },
+    roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+    subjects: [{ kind: 'Group', name: ADMIN_GROUP }],
+  };
+  await fetchBody(root, { method: 'POST', path: '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', body: binding });
+}
+
 /** Requests are sent as kubeadm's administrator, as in the lab. */
 export async function startRealServer({ hasControllers, port, flags, controllerFlags }: RealOptions): Promise<RealServer> {
   const ports = await reservePorts(port);
@@ -189,12 +206,7 @@ export async function startRealServer({ hasControllers, port, flags, controllerF
   if (!(await poll(root, async () => isSuccess(await root.send({ path: '/readyz' })), READY_POLL_MS)))
     throw new Error("kube-apiserver didn't get ready.");
   const startupMs = performance.now() - startMs;
-  const binding = {
-    metadata: { name: ADMIN_GROUP },
-    roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
-    subjects: [{ kind: 'Group', name: ADMIN_GROUP }],
-  };
-  await fetchBody(root, { method: 'POST', path: '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', body: binding });
+  await bindAdmins(root);
   const admin = connect(sandbox, ports.api, tokens.admin);
   await poll(admin, async () => isSuccess(await admin.send({ path: '/api/v1/namespaces/default' })));
   writeKubeconfig(sandbox, ports.api, tokens.root);

@@ -14,6 +14,9 @@ import { discover, discoveryDifferences } from './discovery.ts';
 import { playDisks, playDisksInLab, reportDisks, writeDisks, type Results } from './disks/compare.ts';
 import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
 import { recordMembership, reportMembership } from './etcd-membership/compare.ts';
+import { FAILOVER_PROGRAMS, recordFailover, replayFailover, reportFailover, updateFailover } from './failover/compare.ts';
+import type { Fault } from './failover/fault.ts';
+import { FAULTS } from './failover/faults.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
 import { compareFlags } from './flags.ts';
 import { flowControlOnReal, reportFlowControl, writeFlowControl } from './flow-control.ts';
@@ -54,6 +57,7 @@ const USAGE = `Usage: npm run test:real -- [options]
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
                  (with --only and any part but requests, costs, packages and flags: record that part instead)
+                 (these three also take --only failover, or --only failover/REGEXP for some of its faults)
 
 The parts allow no difference, unless they name a target:
   requests       creates, updates, patches, subresources, tables and field selectors, made from bases.yaml (targets in the report)
@@ -64,6 +68,7 @@ The parts allow no difference, unless they name a target:
   takeover       the real scheduler and controller manager run the lab, and must log no error
   designs        what a lost or drained node does to the pods of the drill's worker node designs (three minutes)
   disks          attaching, detaching and the out-of-service taint, with fake kubelets and a fake attacher (ten minutes)
+  failover       faults of a highly available control plane (21 of 24; half an hour; needs Linux, 1.33, and 18 ports per cluster from --port or 22000)
   costs          CPU time and memory of the API server and etcd (within a factor of 4; needs Linux and 1.33)
   describe       kubectl describe, for every kind with its own describer
   printers       output formats, pods' columns and ApplySets (99%)
@@ -197,6 +202,12 @@ function apiServerParts(seed: string, count: number, options: Options): Part[] {
   ];
 }
 
+/** A fault's ID counts only after "failover/", because it may contain the name of another part. */
+function faultsMatching(only: RegExp): readonly Fault[] {
+  if (only.test('failover')) return FAULTS;
+  return only.source.startsWith('failover') ? FAULTS.filter(({ id }) => only.test(`failover/${id}`)) : [];
+}
+
 function selectParts(only: RegExp, seed: string, count: number | undefined, options: Options): Part[] {
   const select = (part: string, names: string[]): string[] => names.filter((name) => only.test(part) || only.test(name));
   const bases = select('requests', baseNames(options.version));
@@ -228,6 +239,9 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
     const run = async (): Promise<Report> => reportFlowControl(options.version, await realFlowControl(options));
     parts.push({ name: 'flow-control', programs: API_SERVER_PROGRAMS, run });
   }
+  const faults = faultsMatching(only);
+  if (faults.length > 0)
+    parts.push({ name: 'failover', programs: FAILOVER_PROGRAMS, run: () => reportFailover(faults, seed, options.port) });
   if (only.test('costs'))
     parts.push({ name: 'costs', programs: API_SERVER_PROGRAMS, run: () => withRealServer(false, options, reportCosts) });
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
@@ -304,6 +318,25 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
   return true;
 }
 
+async function withFailoverRecording(
+  only: string,
+  { seed, cases, update, record }: { seed?: string; cases?: string; update?: boolean; record?: boolean },
+  { port }: Options,
+): Promise<boolean> {
+  const faults = faultsMatching(new RegExp(only));
+  if (faults.length === 0) throw new Error(`No fault matches ${only}.`);
+  const isWriting = update ?? record ?? false;
+  if (cases !== undefined || (isWriting && seed !== undefined))
+    throw new Error('The faults take no --cases, and --seed only with --replay.');
+  if (record) {
+    requirePrograms(FAILOVER_PROGRAMS);
+    await recordFailover(faults, port);
+  }
+  const { lines, isPassed } = await (isWriting ? updateFailover(faults) : replayFailover(faults, seed));
+  console.log(lines.join('\n'));
+  return isWriting || isPassed;
+}
+
 async function main(): Promise<boolean> {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({
@@ -335,6 +368,7 @@ async function main(): Promise<boolean> {
   if (!values.replay && !values.update && !values.record)
     return runParts(selectParts(new RegExp(only), seed, cases === undefined ? undefined : parseInteger('cases', cases, 1), options));
 
+  if (only.startsWith('failover')) return withFailoverRecording(only, values, options);
   if (values.record && values.only !== undefined && (values.seed ?? values.cases) === undefined) return recordPart(only, options);
   if ((values.seed ?? values.cases ?? values.only) !== undefined)
     throw new Error("The sample is fixed, so --seed, --cases and --only don't apply.");
