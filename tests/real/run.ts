@@ -68,7 +68,8 @@ The parts allow no difference, unless they name a target:
   takeover       the real scheduler and controller manager run the lab, and must log no error
   designs        what a lost or drained node does to the pods of the drill's worker node designs (three minutes)
   disks          attaching, detaching and the out-of-service taint, with fake kubelets and a fake attacher (ten minutes)
-  failover       faults of a highly available control plane (21 of 24; half an hour; needs Linux, 1.33, and 18 ports per cluster from --port or 22000)
+  failover       faults of a highly available control plane, only if --only names it
+                 (21 of 24; half an hour; needs Linux, 1.33, and 18 ports per cluster from --port or 22000)
   costs          CPU time and memory of the API server and etcd (within a factor of 4; needs Linux and 1.33)
   describe       kubectl describe, for every kind with its own describer
   printers       output formats, pods' columns and ApplySets (99%)
@@ -202,9 +203,12 @@ function apiServerParts(seed: string, count: number, options: Options): Part[] {
   ];
 }
 
-/** A fault's ID counts only after "failover/", because it may contain the name of another part. */
+/**
+ * The part runs only if it's named, because it needs more programs and one release. A fault's ID counts only after "failover/", because it
+ * may contain the name of another part.
+ */
 function faultsMatching(only: RegExp): readonly Fault[] {
-  if (only.test('failover')) return FAULTS;
+  if (only.source.includes('failover') && only.test('failover')) return FAULTS;
   return only.source.startsWith('failover') ? FAULTS.filter(({ id }) => only.test(`failover/${id}`)) : [];
 }
 
