@@ -34,7 +34,7 @@ export interface Observation {
   readonly period: Period;
 }
 
-/** Addresses, IDs and names differ between any two clusters. Nothing else is masked. */
+/** Addresses, IDs, names and Raft terms differ between any two clusters. Nothing else is masked. */
 export const masked = (text: string): string =>
   text
     .replace(/\b\d+(\.\d+){3}:\d+/g, 'ADDRESS')

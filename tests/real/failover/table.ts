@@ -10,7 +10,8 @@ const LAB_COLUMN = 3;
 function rangeOf(observations: readonly Observation[]): string {
   const times = observations.flatMap(({ seconds }) => seconds ?? []);
   if (times.length === 0) return 'never';
-  const [first, last] = [Math.min(...times).toFixed(1), Math.max(...times).toFixed(1)];
+  const first = Math.min(...times).toFixed(1);
+  const last = Math.max(...times).toFixed(1);
   const range = first === last ? `${first} s` : `${first} to ${last} s`;
   return times.length < observations.length ? `${range}, or never` : range;
 }
