@@ -8,7 +8,7 @@ import { topologyTexts } from '../i18n/en/topology.ts';
 import { apiEndpoint, backendsOf, balancerOn } from './api-endpoint.ts';
 import { etcdMembers } from './etcd-members.ts';
 import { componentNames, isHost, kubeconfigServer } from './machine-roles.ts';
-import { displacedBy } from './leases.ts';
+import { displacedBy } from './lease-holders.ts';
 import { stateStyle } from './state-styles.ts';
 
 /** Describes a spec, such as `3 control plane nodes, stacked etcd, 3 workers`. */

@@ -4,7 +4,7 @@ import { happeningTexts } from '../i18n/en/happenings.ts';
 import { formatMessage, type MessageRef } from '../i18n/message-ref.ts';
 import { componentOf } from './cluster-summary.ts';
 import { faultText, type FaultGroup } from './fault-groups.ts';
-import { displacedBy } from './leases.ts';
+import { displacedBy } from './lease-holders.ts';
 import { stateStyle, outerState } from './state-styles.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Reads Leases for the map and the Details panel: their holders, and the time until they expire. */
-import type { ComponentInfo } from '#lab';
+import { machineOfHolder } from './lease-holders.ts';
 import type { KubeObject } from './objects.ts';
 import type { Span } from './trace/followed-request.ts';
 
@@ -28,20 +28,12 @@ export interface LeaseView {
 const ELECTIONS = 'kube-system';
 const NODES = 'kube-node-lease';
 
-const machineOf = (holder: string): string => holder.split('_')[0]!;
-
-/** Returns the machine that now holds the Lease of a leader that hasn't given up yet. It's empty for any other component. */
-export function displacedBy(component: ComponentInfo | undefined): string {
-  const holder = component?.facts?.displacedBy;
-  return typeof holder === 'string' ? machineOf(holder) : '';
-}
-
 function viewOf(lease: LeaseObject | undefined, nowMs: number): LeaseView | undefined {
   const { holderIdentity: holder = '', leaseDurationSeconds = 0, renewTime } = lease?.spec ?? {};
   if (holder === '' || renewTime === undefined) return undefined;
   const durationMs = leaseDurationSeconds * 1_000;
   const ageMs = Math.max(0, nowMs - Date.parse(renewTime));
-  return { holder, machine: machineOf(holder), ageMs, leftMs: Math.max(0, durationMs - ageMs), durationMs };
+  return { holder, machine: machineOfHolder(holder), ageMs, leftMs: Math.max(0, durationMs - ageMs), durationMs };
 }
 
 /** Returns the leader election Lease of a component such as `kube-scheduler`. */

@@ -4,7 +4,8 @@ import { panelTexts } from '../i18n/en/panel.ts';
 import { reasonTexts } from '../i18n/en/reasons.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
-import { displacedBy, type LeaseView } from './leases.ts';
+import { displacedBy } from './lease-holders.ts';
+import type { LeaseView } from './leases.ts';
 import { stateStyle, outerState } from './state-styles.ts';
 
 interface ClusterState {

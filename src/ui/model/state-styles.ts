@@ -2,7 +2,7 @@
 import type { ComponentInfo } from '#lab';
 import { stateTexts } from '../i18n/en/states.ts';
 import type { IconName } from '../components/icons.ts';
-import { displacedBy } from './leases.ts';
+import { displacedBy } from './lease-holders.ts';
 
 /** `waiting` is in transition or unready, `frozen` is suspended by a signal, and `off` is stopped on purpose. */
 export type Tone = 'serving' | 'waiting' | 'frozen' | 'failed' | 'off';

@@ -5,7 +5,7 @@ import type { PodObject } from './objects.ts';
 import { apiEndpoint } from './api-endpoint.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines } from './etcd-reach.ts';
-import { displacedBy } from './leases.ts';
+import { displacedBy } from './lease-holders.ts';
 
 export interface ClusterState {
   readonly machines: ReadonlyMap<string, MachineInfo>;

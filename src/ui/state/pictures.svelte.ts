@@ -7,7 +7,7 @@ import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { healthyBackends } from '../model/cluster-summary.ts';
 import { decodePicture, encodePicture, type MapPicture } from '../model/map-picture.ts';
-import { displacedBy } from '../model/leases.ts';
+import { displacedBy } from '../model/lease-holders.ts';
 import { nodeStatusLabels } from '../model/objects.ts';
 import type { Views } from './context.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';

@@ -18,7 +18,8 @@ import { apiPath, holdersOf, isSplit } from '../../../model/api-path.ts';
 import { missingPart } from '../../../model/machine-roles.ts';
 import { etcdReach, isServing } from '../../../model/etcd-reach.ts';
 import { faultText, groupFaults } from '../../../model/fault-groups.ts';
-import { displacedBy, type ForeignLease } from '../../../model/leases.ts';
+import { displacedBy } from '../../../model/lease-holders.ts';
+import type { ForeignLease } from '../../../model/leases.ts';
 import { isActiveLeader, stateStyle } from '../../../model/state-styles.ts';
 import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '../../../model/objects.ts';
 

@@ -4,7 +4,7 @@ import { kindOf, lookOf, type ComponentKind } from '../../../components/componen
 import { mapTexts } from '../../../i18n/en/map.ts';
 import type { ItemSpot } from '../../../model/spots.ts';
 import { componentOf } from '../../../model/cluster-summary.ts';
-import { displacedBy } from '../../../model/leases.ts';
+import { displacedBy } from '../../../model/lease-holders.ts';
 import { isActiveLeader, stateStyle } from '../../../model/state-styles.ts';
 
 /** The minimum card width at which half a card has room for an icon beside two lines, or for a badge beside one. */
