@@ -168,9 +168,9 @@ export class Observer {
   }
 
   /** Corrects the time of the latest election from the leader's log line, which is exact, while the `raft` event arrives late. */
-  #dateElection({ component, machine, attributes, wallMs }: LabEvents['log']): void {
+  #dateElection({ component, machine, message, wallMs }: LabEvents['log']): void {
     const last = this.#led.at(-1);
-    if (component !== 'etcd' || attributes?.['role'] !== 'leader' || last?.machine !== machine) return;
+    if (component !== 'etcd' || last?.machine !== machine || !message.endsWith(` became leader at term ${last.term}`)) return;
     const seconds = Math.max(0, (wallMs - this.#history.sinceMs) / 1_000);
     if (seconds < last.seconds) this.#led = this.#led.with(-1, { ...last, seconds });
   }
