@@ -14,11 +14,11 @@ const SPARES = { count: 2, timeoutMs: 1_000 } as const;
 /** With no other server to move to, a silent connection is closed after this long, so that the page can tell that its data is old. */
 const SILENCE_MAX_MS = 20_000;
 
-/** Requests /readyz. Returns undefined if there's no response. */
-function askReadyz(client: RestClient, timeoutMs: number): Promise<HttpResponse | undefined> {
+/** Requests /readyz, or one of its checks. Returns undefined if there's no response. */
+function askReadyz(client: RestClient, timeoutMs: number, path = '/readyz'): Promise<HttpResponse | undefined> {
   // Use the page's user agent, so that lessons don't mistake this request for the learner's.
   const headers = [['user-agent', 'tabernetes-page']] as const;
-  const asked = client.request({ method: 'GET', path: '/readyz', headers, timeoutMs, repeats: false });
+  const asked = client.request({ method: 'GET', path, headers, timeoutMs, repeats: false });
   return ignoreFailure(
     asked.then((response) => response.text().then(() => response)),
     "a server that doesn't respond isn't ready",
@@ -63,7 +63,8 @@ export function keepOnReadyServer(clock: Clock, holder: { client: RestClient }, 
     for (let tried = 0; tried < SPARES.count; tried++) if (isStopped || (await move())) return;
     if (clock.monotonicMs() - heardMs < SILENCE_MAX_MS) return;
     heardMs = clock.monotonicMs();
-    holder.client.close();
+    // Without etcd, /readyz takes too long, but the server isn't silent, and its clients should get its own errors.
+    if (!(await askReadyz(holder.client, SPARES.timeoutMs, '/readyz/ping'))) holder.client.close();
   };
   const tick = (): void => {
     if (isChecking) return;
