@@ -33,14 +33,23 @@ const UNTIL_FIRST_PASS = { ...CHECK_DEFAULTS, intervalMs: 500, rise: 1 } as cons
 
 const READYZ: HttpRequest = { method: 'GET', path: '/readyz', headers: [['user-agent', 'load-balancer']] };
 
-/** Checks a backend for as long as it's listed. `onChange` is called when it has gone up or down. */
-async function checkBackend(process: Process, backend: Backend, usesHttp: boolean, isListed: () => boolean, onChange: () => void) {
+interface CheckOptions {
+  readonly usesHttp: boolean;
+  /** Whether the backend's health comes from a checkpoint. */
+  readonly isResumed: boolean;
+  readonly isListed: () => boolean;
+  /** Called when the backend has gone up or down. */
+  readonly onChange: () => void;
+}
+
+/** Checks a backend for as long as it's listed. */
+async function checkBackend(process: Process, backend: Backend, { usesHttp, isResumed, isListed, onChange }: CheckOptions): Promise<void> {
   const { network, clock, telemetry } = process;
   const { address, port } = backend;
   // Accept any certificate, like `verify none`, so that the checks keep working after a new `kubeadm init`.
   const client = createCheckClient(process, backend, { insecureSkipVerify: true, timeoutMs: CHECK_CONNECT_MS });
   let isGood = false;
-  let settings = process.checkpoint.isResumed ? CHECK_DEFAULTS : UNTIL_FIRST_PASS;
+  let settings = isResumed ? CHECK_DEFAULTS : UNTIL_FIRST_PASS;
   while (isListed()) {
     // Unlike HAProxy, reuse the connection while the checks pass, which is cheaper. Silence on it counts as a failure to connect.
     const timeoutMs: number = CHECK_CONNECT_MS + (isGood ? 0 : CHECK_RESPONSE_MS);
@@ -105,7 +114,12 @@ export const loadBalancer: Program = async (process) => {
   publishFacts();
   return new Promise((_, fail) => {
     const startChecks = (backend: Backend): void =>
-      void checkBackend(process, backend, flags.get('check') !== 'tcp', () => backends.includes(backend), publishFacts).catch(fail);
+      void checkBackend(process, backend, {
+        usesHttp: flags.get('check') !== 'tcp',
+        isResumed: saved?.includes(backend) ?? false,
+        isListed: () => backends.includes(backend),
+        onChange: publishFacts,
+      }).catch(fail);
     backends.forEach(startChecks);
     if (!backendsFile) return;
     process.files.watch(backendsFile, () => {
