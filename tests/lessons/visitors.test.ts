@@ -52,7 +52,7 @@ test('a lesson that opens at a later step has the earlier record, and a reload k
   let tab = await visit(device, undefined, false);
   onTestFinished(() => tab.lab.close());
   await tab.settle(tab.lab.lessons.open('lose-quorum', 3));
-  expect(tab.lab.visitors.record().changes.map(({ state }) => state)).toEqual(['ok', 'failing']);
+  expect(tab.lab.visitors.record().changes.map(({ state }) => state)).toEqual(['partial', 'ok', 'failing']);
   await tab.settle(tab.course().save());
   tab.lab.close();
   tab = await visit(device, undefined, false);

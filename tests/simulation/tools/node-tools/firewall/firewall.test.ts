@@ -17,11 +17,14 @@ describe("a node's network", () => {
     const rules = (verb: string): Promise<string> =>
       onNode(`for chain in INPUT OUTPUT; do iptables ${verb} $chain -p tcp --dport 2380 -j DROP; done`);
     await rules('-A');
-    await student.simulation.run(15_000);
+    // The load balancer needs three failed checks, and each waits for etcd.
+    await student.simulation.run(20_000);
     expect([await answers('127.0.0.1:2381/health'), await answers('https://127.0.0.1:6443/version')]).toEqual([false, true]);
     await student.sh('kubectl create configmap written');
     await rules('-D');
     await student.eventually('the member is healthy', 5_000, () => answers('127.0.0.1:2381/health'));
+    // The API server returns to the `kubernetes` Service, which makes kube-proxy sync.
+    await student.simulation.run(20_000);
   });
 
   it("loses kube-proxy's rules in a flush, until the next sync", async () => {
