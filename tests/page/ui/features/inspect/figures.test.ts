@@ -207,6 +207,7 @@ test('each add-on’s card has its own status, and one lends the dashboard its a
     'logging ready',
     'dashboard ready',
     'storage not installed',
+    'disks not installed',
   ]);
   expect(await cutOffIn(article())).toEqual([]);
   await button('Use the dashboard as viewer').click();
