@@ -148,9 +148,13 @@ describe('the wire of one control plane and one worker', () => {
   it('ends a watch whose machine died at the latest when a keep-alive finds out, although nobody told it', async () => {
     const { exitCode, stdout, stderr, labMs } = await tab.page.evaluate(async () => {
       let isThere: () => void;
-      const firstRow = new Promise<void>((resolve) => (isThere = resolve));
-      const answer = lab.run('kubectl --server https://10.0.0.11:6443 get nodes -w', { session: 'under-way', onOutput: () => isThere() });
-      await firstRow;
+      const nextRow = () => new Promise<void>((resolve) => (isThere = resolve));
+      const listed = nextRow();
+      const line = 'kubectl --server https://10.0.0.11:6443 get namespaces -w --field-selector metadata.name=default --no-headers';
+      const answer = lab.run(line, { session: 'under-way', onOutput: () => isThere() });
+      await listed;
+      // Only a second row shows that the watch is open.
+      await Promise.all([nextRow(), lab.run('kubectl label namespace default watched=yes')]);
       const { outcome, labMs } = await window.timed(() => lab.machines.powerOff('control-plane').then(() => answer));
       return { ...outcome, labMs };
     });
