@@ -10,4 +10,5 @@ export * from './displayed-status.ts';
 export * from './ingress-paths.ts';
 export * from './placement.ts';
 export * from './pod-networks.ts';
+export * from './safe-sysctls.ts';
 export * from './system-objects.ts';

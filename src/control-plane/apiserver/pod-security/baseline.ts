@@ -1,18 +1,12 @@
 /** The baseline Pod Security Standard, which prevents known privilege escalations. The checks are ordered by ID. */
 import type { Container, PodSpec } from '#api';
-import { allContainers } from '#rules';
+import { allContainers, MORE_SAFE_SYSCTLS, SAFE_SYSCTLS } from '#rules';
 import { containersWhere, named, plural, quoted, sorted, type Finding, type PodCheck } from './containers.ts';
 
 /** The capabilities that a container may add under the baseline standard. */
 const defaultCapabilities: ReadonlySet<string> = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(' '),
 );
-const safeSysctls: ReadonlySet<string> = new Set(
-  `kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.tcp_syncookies net.ipv4.ping_group_range net.ipv4.ip_unprivileged_port_start
-  net.ipv4.ip_local_reserved_ports net.ipv4.tcp_keepalive_time net.ipv4.tcp_fin_timeout net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes
-  net.ipv4.tcp_rmem net.ipv4.tcp_wmem`.split(/\s+/),
-);
-const laterSafeSysctls: ReadonlySet<string> = new Set([...safeSysctls, 'net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat']);
 const seLinuxTypes: ReadonlySet<string> = new Set(['', 'container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t']);
 const appArmorAnnotation = 'container.apparmor.security.beta.kubernetes.io/';
 
@@ -134,8 +128,8 @@ function seccomp(spec: PodSpec): Finding {
     : undefined;
 }
 
-function sysctls({ securityContext }: PodSpec, safe: ReadonlySet<string>): Finding {
-  const names = (securityContext?.sysctls ?? []).map(({ name }) => name).filter((name) => !safe.has(name));
+function sysctls({ securityContext }: PodSpec, safe: readonly string[]): Finding {
+  const names = (securityContext?.sysctls ?? []).map(({ name }) => name).filter((name) => !safe.includes(name));
   return names.length > 0 ? { reason: 'forbidden sysctls', detail: names.join(', ') } : undefined;
 }
 
@@ -158,7 +152,12 @@ export const baselineChecks: readonly PodCheck[] = Object.freeze([
   { id: 'procMount', run: procMount, trustsUserNamespace: true },
   { id: 'seLinuxOptions', run: seLinux },
   { id: 'seccompProfile_baseline', run: seccomp },
-  { id: 'sysctls', run: (spec) => sysctls(spec, safeSysctls) },
-  { id: 'sysctls_later', run: (spec) => sysctls(spec, laterSafeSysctls), since: 'moreSafeSysctls', overrides: 'sysctls' },
+  { id: 'sysctls', run: (spec) => sysctls(spec, SAFE_SYSCTLS) },
+  {
+    id: 'sysctls_later',
+    run: (spec) => sysctls(spec, [...SAFE_SYSCTLS, ...MORE_SAFE_SYSCTLS]),
+    since: 'moreSafeSysctls',
+    overrides: 'sysctls',
+  },
   { id: 'windowsHostProcess', run: hostProcess },
 ]);
