@@ -1,12 +1,12 @@
 /** Lets the first copy settle, finds out what can be measured on it, and takes the snapshot that every trial starts from. */
-import { drillError, type ClusterSnapshot, type DrillOptions, type DrillStart, type PlannedTrial } from '#lab';
+import { drillError, hasBeenServed, type ClusterSnapshot, type DrillOptions, type DrillStart, type PlannedTrial } from '#lab';
 import { isSystemObject } from '#rules';
 import { nodeOf } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { isNodePending, isStuck, unsettledPods, type ApiState } from './pending.ts';
 import { planTrials } from './plan.ts';
 import { LOOK_EVERY_MS, readState, requireAnswer } from './reading.ts';
-import { hasBeenServed, isServed } from './results.ts';
+import { isServed } from './results.ts';
 import type { Ingress, Routes, Service } from './services.ts';
 import { holdAutoscalers, listControllers, listSubjects, type Subject } from './subjects.ts';
 import { HEALTHY_FOR_MS, Targets, textOf } from './targets.ts';

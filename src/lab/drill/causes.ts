@@ -2,13 +2,13 @@
  * Explains a trial's worst result, and each workload's, from what was observed in the copy. It names only what a drill alone can know, such
  * as where the pods were, and leaves the state of single objects to the code behind Why?. Pure.
  */
-import type { DrillResult } from '#lab';
+import { compareResults, type DrillResult } from '#lab';
 import { findUntoleratedTaint, isSystemObject, matchesNodeAffinity } from '#rules';
 import { dnsPods, type PodObject } from '#diagnoses';
 import { explainBlocked } from './blocked-drains.ts';
 import { explainControlPlaneDown, explainControlPlanePause } from './control-plane-causes.ts';
 import { explainMissing, nodeRulesOf, staysShort } from './missing-pods.ts';
-import { compareResults, isOutage } from './results.ts';
+import { isOutage } from './results.ts';
 import { kindOf, selects, servicesOf } from './services.ts';
 import { about, isOfOneNode, volumesOf, type Explanation, type Surroundings } from './surroundings.ts';
 import type { Observed, ObservedVisit, ObservedWorkload } from './trial.ts';

@@ -1,13 +1,13 @@
 /** Turns what was observed in a trial into its part of the report. */
 import { controllerOf } from '#apimachinery';
-import type { DrillFinding, DrillResult, DrillTrial, DrillWorkload } from '#lab';
+import { compareResults, OK, worstOf, type DrillFinding, type DrillResult, type DrillTrial, type DrillWorkload } from '#lab';
 import { isPodTerminal } from '#rules';
 import { keyOf, wordFinding, type EventObject, type PodObject } from '#diagnoses';
 import { inEnglish } from '#texts/active-language.svelte.ts';
 import type { Scene } from './baseline.ts';
 import { explainTrial, healingWorkloads } from './causes.ts';
 import type { Copy } from './copy.ts';
-import { compareResults, isOutage, OK, worstOf } from './results.ts';
+import { isOutage } from './results.ts';
 import { judgeWorkload, namedOutages, rowOf, visitsByWorkload } from './rows.ts';
 import { kindOf, nameOf, selects } from './services.ts';
 import { podsLeft, type Budget, type Explanation, type Surroundings, type Volume } from './surroundings.ts';

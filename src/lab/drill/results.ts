@@ -1,8 +1,6 @@
 /** Turns what was measured into results. Pure. */
 import { OK, type DrillResult, type Lab } from '#lab';
 
-export { compareResults, hasBeenServed, OK, worstOf } from '#lab';
-
 export type AvailabilityRecord = ReturnType<Lab['visitors']['record']>;
 export type Period = Pick<AvailabilityRecord['changes'][number], 'fromMs' | 'toMs' | 'state'>;
 

@@ -1,11 +1,11 @@
 /** Gives each workload its verdict in a trial, and picks its worst one over all trials. Pure. */
-import type { DrillFinding, DrillResult, DrillWarning, DrillWorkload } from '#lab';
+import { compareResults, worstOf, type DrillFinding, type DrillResult, type DrillWarning, type DrillWorkload } from '#lab';
 import { wordFinding } from '#diagnoses';
 import { inEnglish } from '#texts/active-language.svelte.ts';
 import { explainBlocking } from './blocked-drains.ts';
 import { explainWorkload } from './causes.ts';
 import { staysShort } from './missing-pods.ts';
-import { compareResults, isOutage, worstOf } from './results.ts';
+import { isOutage } from './results.ts';
 import { kindOf, selects, servicesOf, type Routes } from './services.ts';
 import type { Subject } from './subjects.ts';
 import { budgetsOf, isOfOneNode, podsLeft, volumesOf, type Explanation, type Surroundings } from './surroundings.ts';

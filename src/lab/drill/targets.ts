@@ -1,11 +1,11 @@
 /** Sends visitors to the targets in the first copy, and keeps those that work. */
-import { drillError, internalsOf, type DrillFinding, type DrillNote, type DrillStart, type Unmeasured } from '#lab';
+import { drillError, hasBeenServed, internalsOf, type DrillFinding, type DrillNote, type DrillStart, type Unmeasured } from '#lab';
 import { errorMessage } from '#stdlib';
 import { wordFinding, type PodObject } from '#diagnoses';
 import { inEnglish } from '#texts/active-language.svelte.ts';
 import type { Copy } from './copy.ts';
 import { requireAnswer } from './reading.ts';
-import { hasBeenServed, type AvailabilityRecord } from './results.ts';
+import type { AvailabilityRecord } from './results.ts';
 import { defaultTargets, DNS_TARGET, exists, isDnsTarget, kindOf, nameOf, policiesFor, selects } from './services.ts';
 import { servicesOf, tcpPortsOf, whyNotVisitable } from './services.ts';
 import type { NetworkPolicy, Routes, Scalable, Service, Target } from './services.ts';

@@ -1,12 +1,12 @@
 /** Runs one trial on a copy, and records what happens until nothing is pending or the time is up. */
-import { machinesOf, TRIAL_SECONDS_MAX, type DrillResult, type MachineInfo, type PlannedTrial } from '#lab';
+import { hasBeenServed, machinesOf, OK, TRIAL_SECONDS_MAX, type DrillResult, type MachineInfo, type PlannedTrial } from '#lab';
 import { isActive, nodeOf, type PodObject } from '#diagnoses';
 import { Canary, isCanary, LEADER_COMPONENTS } from './canary.ts';
 import type { Copy } from './copy.ts';
 import { Drain } from './drain.ts';
 import { isAnythingPending, unsettledPods, type ApiState } from './pending.ts';
 import { LOOK_EVERY_MS, readPodsDirectly, readState, requireAnswer } from './reading.ts';
-import { hasBeenServed, isServed, OK, resultOf, type AvailabilityRecord } from './results.ts';
+import { isServed, resultOf, type AvailabilityRecord } from './results.ts';
 import { isDnsTarget, type Target } from './services.ts';
 import { WebhookTest, type Webhook } from './webhooks.ts';
 import { Workloads, type Workload } from './workloads.ts';

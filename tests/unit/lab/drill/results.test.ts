@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Gaps, hasBeenServed, isServed, resultOf, worstOf, type Period } from '../../../../src/lab/drill/results.ts';
+import { hasBeenServed, worstOf } from '#lab';
+import { Gaps, isServed, resultOf, type Period } from '../../../../src/lab/drill/results.ts';
 
 /** Makes consecutive periods from each state and the second at which it ends. */
 const periods = (...ends: (readonly [Period['state'], number])[]): Period[] =>
