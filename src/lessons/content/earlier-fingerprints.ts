@@ -67,7 +67,7 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'volume-for-existing-files': [3785751485, 2562567054, 3584239417],
   volumes: [3290037402],
   'what-is-in-the-store': [2678746526],
-  'who-is-who': [2166351574],
+  'who-is-who': [2166351574, 373221156],
   'who-makes-the-pods': [3939162951],
   'who-may-talk-to-etcd': [3951741263],
   'write-a-scheduler': [1345563992],

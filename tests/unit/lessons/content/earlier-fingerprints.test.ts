@@ -4,7 +4,8 @@ import { allSteps, lessonOf, taskOf, type Lesson, type Task } from '#lessons';
 import { UNVERSIONED } from '#releases';
 import { EARLIER_FINGERPRINTS } from '../../../../src/lessons/content/earlier-fingerprints.ts';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
-import released from '../../../fixtures/old-data/a01ce7ec-fingerprints.json';
+import later from '../../../fixtures/old-data/9e5ca02b8-fingerprints.json';
+import earlier from '../../../fixtures/old-data/a01ce7ec-fingerprints.json';
 import unversioned from './released-fingerprints.json';
 
 /** The IDs that a stored attempt refers to in one step. A task has a single step. */
@@ -57,7 +58,12 @@ this line into EARLIER_FINGERPRINTS in src/lessons/content/earlier-fingerprints.
 `;
 }
 
-describe.each(['lessons', 'tasks'] as const)('%s', (kind) => {
+describe.each([
+  ['lessons', 'a01ce7ec', earlier],
+  ['tasks', 'a01ce7ec', earlier],
+  ['lessons', '9e5ca02b8', later],
+  ['tasks', '9e5ca02b8', later],
+] as const)('the %s of %s', (kind, _commit, released) => {
   const read = kind === 'lessons' ? lessonOf : taskOf;
   const files: Readonly<Record<string, readonly ReleasedVariant[]>> = released[kind];
   const firstVariants: Readonly<Partial<Record<string, number>>> = unversioned[kind];
