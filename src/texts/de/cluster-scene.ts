@@ -4,7 +4,7 @@ import { counted } from '../counted.ts';
 
 export const clusterScene: Catalogue['clusterScene'] = {
   headline: {
-    neutral: 'Dein Cluster',
+    neutral: 'Der Cluster',
     starting: 'Der Cluster startet',
     resuming: 'Der Cluster wird fortgesetzt',
     notStarted: 'Der Cluster konnte nicht starten',

@@ -37,6 +37,7 @@ export const teach: Catalogue['teach'] = {
   assignment: {
     standing: (done, count) => `${done} von ${count} erledigt.`,
     taskRule: 'Eine Aufgabe ist erledigt, wenn du die volle Punktzahl hast.',
+    start: 'Starten',
     next: 'Weiter',
     lesson: 'Lektion',
     task: 'Aufgabe',

@@ -4,7 +4,7 @@ import { counted } from '../counted.ts';
 
 export const english = {
   headline: {
-    neutral: 'Your cluster',
+    neutral: 'The cluster',
     starting: 'The cluster is starting',
     resuming: 'The cluster is resuming',
     notStarted: "The cluster couldn't start",

@@ -37,6 +37,7 @@ export const english = {
   assignment: {
     standing: (done: number, count: number) => `${done} of ${count} done.`,
     taskRule: 'A task is done when you get full points.',
+    start: 'Start',
     next: 'Continue',
     lesson: 'Lesson',
     task: 'Task',

@@ -29,6 +29,7 @@
   const texts = $derived(teachTexts().assignment);
   const { items } = $derived(view);
   const left = $derived(items.filter((item) => !view.isDone(item)));
+  const hasBegun = $derived(items.some(({ kind, id }) => view.progress[`${kind}s`].has(id)));
   /** The indexes at which a new part of the course begins. */
   const starts = $derived([...items.keys()].filter((at) => at === 0 || items[at]!.ownPart !== items[at - 1]!.ownPart));
 
@@ -53,7 +54,7 @@
       </div>
       {#if left[0]}
         <Button variant="primary" isLarge title={left[0].title} onclick={() => view.open(left[0]!)}>
-          {texts.next}
+          {hasBegun ? texts.next : texts.start}
           <Icon name="ArrowRight" />
         </Button>
       {/if}

@@ -71,11 +71,13 @@ test('an assignment goes to a student, and its results come back to the teacher'
     const card = tab.page.locator('[data-assignment]');
     await textOf(card).toMatch(/0 of 2 done.*can’t find: no-such-task/);
     expect(await card.getByRole('listitem').count()).toBe(2);
+    await textOf(card.locator('header button')).toContain('Start');
     expect(await seriousViolations(tab.page)).toEqual([]);
     await card.getByRole('button', { name: 'with a probe' }).click();
     await tab.page.locator('[data-phase=working] [data-does=grade]').click();
     await button('Back to the assignment').click();
     await textOf(card).toMatch(/Task · 0 of \d points/);
+    await textOf(card.locator('header button')).toContain('Continue');
   });
 
   await step('an embedded lesson and an embedded task hand in results, and only with a name', async () => {

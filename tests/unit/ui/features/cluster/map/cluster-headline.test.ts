@@ -55,7 +55,7 @@ test.each([
   [headline([plane], { phase: 'booting' }), 'The cluster is starting'],
   [headline([plane, first]), 'All 2 nodes are Ready'],
   [headline([withoutScheduler]), 'No scheduler is active, so new pods get no node'],
-  [headline([withoutScheduler], { hidesCause: true }), 'Your cluster'],
+  [headline([withoutScheduler], { hidesCause: true }), 'The cluster'],
   [headline([off(plane), first]), 'etcd has no leader. Running pods keep running.'],
   [headline([machine('cp', 'control-plane', etcd)]), 'No API server is ready. Running pods keep running.'],
   [headline([plane, off(machine('lb', 'load-balancer'))]), "The load balancer is down, so kubectl can't connect"],
