@@ -113,6 +113,8 @@ export interface WorkstationManagement {
   connectLab(askLab: AskLab, uplink: downloads.NumberedUplink): Promise<void>;
   /** Updates the course's files in the home directory. Later commands, terminals and file operations wait until it's done. */
   copyCourse(): Promise<KeptFiles | undefined>;
+  /** Returns the full paths of the folders that hold nothing but the lab's unedited samples. */
+  sampleFolders(): Promise<string[]>;
   /** Runs a line in the session's shell, which is created on first use. Resolves after every `onOutput` call has been awaited, in order. */
   run(
     id: string,

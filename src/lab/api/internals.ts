@@ -20,6 +20,7 @@ export interface LabInternals {
   homeFiles(): Promise<HomeFile[]>;
   runScript(name: string, line: string): Promise<{ readonly exitCode: number }>;
   copyCourse(): Promise<void>;
+  sampleFolders(): Promise<string[]>;
   holdTime(until: Promise<void>): Promise<void>;
   catchUp(): Promise<void>;
   suspend(): Promise<void>;

@@ -145,6 +145,11 @@ export class Clusters {
     return this.parts.terminals.current().runScript(name, line);
   }
 
+  /** Returns the workstation's folders that hold nothing but the lab's unedited samples. */
+  async sampleFolders(): Promise<string[]> {
+    return this.parts.terminals.current().sampleFolders();
+  }
+
   /** Updates the course's files on the workstation. Events report the outcome. */
   copyCourse(): Promise<void> {
     const { power, events } = this.parts;

@@ -3,5 +3,5 @@
  * `home/`. Start with workstation.ts.
  */
 export { provideAddonFiles } from './addon-files.ts';
-export { provideSamples } from './samples.ts';
+export { provideSamples, untouchedSampleFolders } from './samples.ts';
 export { createWorkstation, type Workstation } from './workstation.ts';

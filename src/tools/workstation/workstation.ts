@@ -12,7 +12,7 @@ import { serveFiles } from './files/operations.ts';
 import { NEWEST_ADDON, startAddons, withStorageClass } from './install-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { createFetches, createRequestClients } from './requests.ts';
-import type { provideSamples } from './samples.ts';
+import type { provideSamples, untouchedSampleFolders } from './samples.ts';
 import { createScripts } from './scripts.ts';
 import { createTerminals, textWriter, type HeldShell } from './terminals.ts';
 import { serveVisits } from './visitors/serve-visits.ts';
@@ -34,6 +34,7 @@ export interface WorkstationSoftware {
     readonly addonManifests: Readonly<Record<string, string>>;
     readonly provideAddonFiles: typeof provideAddonFiles;
     readonly provideSamples: typeof provideSamples;
+    readonly untouchedSampleFolders: typeof untouchedSampleFolders;
   }>;
 }
 
@@ -208,6 +209,7 @@ export async function createWorkstation(
       return Promise.resolve();
     },
     copyCourse: async () => course?.copy(),
+    sampleFolders: async () => (await machine.loadModule(homeFiles)).untouchedSampleFolders(files, home),
     ...runs,
     runScript: (...args) => afterCopy(() => runScript(...args)),
     ...terminals,

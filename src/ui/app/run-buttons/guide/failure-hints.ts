@@ -1,5 +1,7 @@
 /** Offers a way forward when a reader's command didn't find a file, a pod or another object. */
+import { internalsOf } from '#lab';
 import { definesObject, missingFile, missingObject, missingPod, podsLike, searchForFile, withPod, type TrackedCommand } from '#runner';
+import { baseName } from '#stdlib';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
 
@@ -10,9 +12,15 @@ export interface Hint {
 
 const escaped = (path: string): string => path.replace(/[^\p{L}\d_~./-]/gu, '\\$&');
 
-/** Returns the directory in which `path` exists, as it's typed. If there are several, it's the one where that changed last. */
-async function directoryWith({ lab }: Views, path: string): Promise<string | undefined> {
-  const [found] = (await lab.lab?.run(searchForFile(path), { session: 'file-hints' }))?.stdout.split('\n') ?? [];
+/**
+ * Returns the directory in which `path` exists, as it's typed. If there are several, it's the one where that changed last. One of the lab's
+ * samples has the same name only by chance.
+ */
+async function directoryWith({ lab: { lab } }: Views, path: string): Promise<string | undefined> {
+  if (!lab) return undefined;
+  const samples = (await internalsOf(lab).sampleFolders()).map((folder) => `./${baseName(folder)}/${path}`);
+  const { stdout } = await lab.run(searchForFile(path), { session: 'file-hints' });
+  const found = stdout.split('\n').find((file) => !samples.includes(file));
   return found ? `~${found.slice(1, -path.length - 1)}` : undefined;
 }
 

@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
+import { INTERNALS } from '../../../../../../src/lab/api/internals.ts';
 import { hintFor } from '../../../../../../src/ui/app/run-buttons/guide/failure-hints.ts';
 import type { Views } from '../../../../../../src/ui/state/context.ts';
 
 const pods = [{ name: 'web-7c5ddbdf54-2m9zx', deletionTimestamp: 'now' }, { name: 'web-7c5ddbdf54-8kq2w' }].map((each) => ({
   metadata: { ...each, generateName: 'web-7c5ddbdf54-' },
 }));
-const run = async (line: string) => ({ stdout: line.includes('app.yaml') ? './day 2/app.yaml\n./day1/app.yaml\n' : '' });
-const views = { lab: { pods: { all: pods }, lab: { run } }, workbench: {} } as unknown as Views;
+const files = ['./guestbook/app.yaml', './day 2/app.yaml', './day1/app.yaml', './guestbook/web.yaml'];
+const run = async (line: string) => ({ stdout: files.filter((file) => line.includes(file.split('/').at(-1)!)).join('\n') });
+const lab = { run, [INTERNALS]: { sampleFolders: async () => ['/home/student/guestbook'] } };
+const views = { lab: { pods: { all: pods }, lab }, workbench: {} } as unknown as Views;
 
 test.each([
   [
@@ -22,6 +25,7 @@ test.each([
     ['cd ~/day\\ 2', 'kubectl apply -f app.yaml'],
   ],
   ['kubectl apply -f db.yaml', 'error: the path "db.yaml" does not exist', 'There’s no file named db.yaml.', undefined],
+  ['kubectl apply -f web.yaml', 'error: the path "web.yaml" does not exist', 'There’s no file named web.yaml.', undefined],
 ])('"%s" gets a hint after it has failed', async (line, output, message, commands) => {
   const hint = await hintFor(views, { line, output, written: output, isRunning: false, exitCode: 1 });
   expect(hint?.message()).toContain(message);
