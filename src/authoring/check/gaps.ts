@@ -1,5 +1,5 @@
 /** Detects features that the lab doesn't simulate, from command output and kubelet Events. */
-import { headOf } from '#code-blocks';
+import { headOf, isTool } from '#code-blocks';
 import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from './cluster.ts';
 
@@ -78,7 +78,9 @@ export async function gapsInCluster(cluster: SimulatedLab, seen = new Set<string
 export function gapText(gap: string): string {
   const [, kind = '', what = ''] = /^([^:]+): (.*)/s.exec(gap) ?? [];
   if (kind === 'outside URL') return `the lab can't reach ${what}`;
-  return kind === 'program' || kind === 'API' ? `the lab lacks the ${kind} ${what}` : what;
+  if (kind !== 'program' && kind !== 'API') return what;
+  const isKnown = kind === 'program' && isTool(what.split(/[ -]/)[0]!);
+  return `the lab lacks the ${kind} ${what}${isKnown ? '' : ', or that name is misspelled'}`;
 }
 
 /** Matches the programs that every release of the lab has had. */

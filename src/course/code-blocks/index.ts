@@ -7,6 +7,6 @@ export { fileNameNear, type Surroundings } from './file-name.ts';
 export { indentOf } from './lines.ts';
 export { mayChange } from './may-change.ts';
 export { fillPlaceholders, keyOfPlaceholder, mayBeLiteral, placeholdersIn, valuesFor } from './placeholders.ts';
-export { isLackingTool, startsWithVariable } from './programs.ts';
+export { isLackingTool, isTool, startsWithVariable } from './programs.ts';
 export { markerIn, readBlock, type Block } from './read-block.ts';
 export { contextsOf, splitCommands, unquotedPart } from './scanner.ts';

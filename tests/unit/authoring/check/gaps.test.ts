@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { gapsInOutput } from '../../../../src/authoring/check/gaps.ts';
+import { gapsInOutput, gapText } from '../../../../src/authoring/check/gaps.ts';
 
 it.each([
   ['flag', "journalctl: the lab doesn't support --cursor"],
@@ -7,3 +7,11 @@ it.each([
 ])('names a missing %s', (kind, line) => {
   expect(gapsInOutput('', line)).toEqual([`${kind}: ${line}`]);
 });
+
+it.each([
+  ['API: deploymnet', 'the lab lacks the API deploymnet, or that name is misspelled'],
+  ['program: grpe', 'the lab lacks the program grpe, or that name is misspelled'],
+  ['program: terraform', 'the lab lacks the program terraform'],
+  ['program: docker run', 'the lab lacks the program docker run'],
+  ['program: kubectl-krew', 'the lab lacks the program kubectl-krew'],
+])('"%s" is blamed on the lab alone only if the name is known', (gap, text) => expect(gapText(gap)).toBe(text));
