@@ -29,12 +29,12 @@ export async function drill(args: string[]): Promise<number> {
     const report = await runCommand(input, options, showProgress).finally(() => showProgress(''));
     if (options.isJson) printJson(report);
     else console.log(formatReport(report));
+    // The JSON usually goes to a file, so a CI job's log wouldn't say why it failed.
+    if (options.isJson) for (const failure of report.failures) console.error(printable(failure));
     if (report.error !== undefined) {
       console.error(printable(report.error));
       return 2;
     }
-    // The JSON usually goes to a file, so a CI job's log wouldn't say why it failed.
-    if (options.isJson) for (const failure of report.failures) console.error(printable(failure));
     return report.passed ? 0 : 1;
   } catch (error) {
     const message = usageMessage(error, 'drill') ?? errorMessage(error);

@@ -31,7 +31,7 @@ export function problemText({ rejections, unhealthy, missing, podless, pods }: P
     unhealthy.length > 0 && lacksRoom && 'Your cluster may have more or larger nodes. See --workers, --cpus and --memory.',
     rejections.length + unhealthy.length > 0 && 'To test the rest without something, name it with --ignore.',
     ...part(
-      "The manifests need what they don't have, or an image's name looks like a mistake.",
+      'These are missing from the manifests, or misspelled.',
       missing.map(({ kind, name }) => `${kind} ${name}`),
     ),
     ...part('These lead to no pod of the manifests. An operator or the application itself may create or label their pods.', podless),

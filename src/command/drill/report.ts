@@ -40,10 +40,15 @@ export interface Report {
   readonly warnings: readonly string[];
 }
 
-export const LIMITS: readonly string[] = [
+const LIMITS: readonly string[] = [
   'Nothing replaces a dead node, or gives it the out-of-service taint. A cloud or an administrator may do either.',
   'The drill tried one placement of the pods. Another --seed, or a rollout, can place them differently.',
 ];
+const REPLICATION =
+  "One ready pod counts as a StatefulSet's survival. That's true only if its pods replicate their data. Raising the replicas of a plain database gives you separate databases.";
+
+export const limitsOf = (workloads: readonly Pick<Row, 'kind'>[]): readonly string[] =>
+  workloads.some(({ kind }) => kind === 'StatefulSet') ? [REPLICATION, ...LIMITS] : LIMITS;
 
 /** A trial's results, each with a label such as `Service default/web`. */
 function resultsOf({ services, ingresses }: Pick<Trial, 'services' | 'ingresses'>): [label: string, result: DrillResult][] {

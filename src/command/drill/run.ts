@@ -13,7 +13,7 @@ import type { Options } from './options.ts';
 import { installPlatform, planPlatform } from './platform.ts';
 import { problemText } from './problems.ts';
 import { renderInput } from './render.ts';
-import { concernsOf, failuresOf, LIMITS, plainRow, titleOf, type Report, type Row } from './report.ts';
+import { concernsOf, failuresOf, limitsOf, plainRow, titleOf, type Report, type Row } from './report.ts';
 import { hasPods, isJob, isWorkload, REASONS, selectObjects, selectsPodsOf, type InertObject, type Selection } from './selection.ts';
 import { supplyObjects } from './supplies.ts';
 import { byReason } from './text.ts';
@@ -179,7 +179,7 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
     inertObjects: [...selection.inert.map(({ object: _object, ...inert }) => inert), ...skippedWebhooks],
     storage: platform.storage,
     assumptions: [...platform.assumptions, OWN_PODS],
-    limits: LIMITS,
+    limits: limitsOf(workloads),
     skippedFiles: input.skippedFiles,
     warnings: [...selection.warnings, ...application.warnings],
   };

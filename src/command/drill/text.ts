@@ -43,7 +43,7 @@ function wordResult({ outcome, seconds, isStillDegraded }: DrillResult): string 
 }
 
 /** Returns the last line. It isn't wrapped, so that it's whole where only the end of the output is shown. */
-function lastLine({ concerns, trials, inertObjects }: Report): string {
+function lastLine({ concerns, trials, inertObjects, ignored }: Report): string {
   const groups = Object.entries(CONCERNS).flatMap(([what, title]) => {
     const subjects = new Set(concerns.filter((each) => each.what === what).map(({ subject }) => subject));
     return subjects.size > 0 ? `${title}: ${listed([...subjects])}.` : [];
@@ -54,6 +54,7 @@ function lastLine({ concerns, trials, inertObjects }: Report): string {
       : `Passed ${counted(trials.length, 'trial')}: every workload survives.`,
     ...groups,
     !trials.some(({ action }) => action === 'rolling-drain') && 'No rolling drain was tried.',
+    ignored.length > 0 && `--ignore left out ${counted(ignored.length, 'object')}.`,
     inertObjects.length > 0 && `Nothing acted on ${counted(inertObjects.length, 'object')}.`,
   ];
   return printable(sentences.filter(Boolean).join(' '));

@@ -127,7 +127,7 @@ export const drillFindings: Catalogue['drillFindings'] = {
     summary: (name) => `Der StatefulSet-Pod \`${name}\` bleibt Terminating`,
     cause: (name, machine) =>
       `Der StatefulSet-Pod \`${name}\` bleibt Terminating, weil das Kubelet auf \`${machine}\` sein Ende nicht bestätigen kann. Ein StatefulSet betreibt nie zwei Pods mit demselben Namen.`,
-    cure: 'Wenn ein Node sicher aus ist, gib ihm den Taint `node.kubernetes.io/out-of-service` oder lösche den Node. Bis dahin müssen die Replikas auf den anderen Nodes reichen.',
+    cure: 'Wenn ein Node sicher aus ist, gib ihm den Taint `node.kubernetes.io/out-of-service` oder lösche den Node. Damit der Dienst bis dahin erreichbar bleibt, brauchst du Member auf anderen Nodes, die ihre Daten replizieren.',
   },
   barePod: {
     summary: (name) => `Nichts ersetzt den Pod \`${name}\``,

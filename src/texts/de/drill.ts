@@ -121,7 +121,7 @@ export const drill: Catalogue['drill'] = {
   unmeasured: 'Nicht gemessen',
   notes: 'Wie gemessen wurde',
   limits:
-    'Der Test prüft die Pods nur dort, wo sie gerade laufen. Ein Rollout kann das Ergebnis also ändern. Den Code deiner Anwendung führt er nicht aus.',
+    'Der Test prüft die Pods nur dort, wo sie gerade laufen. Ein Rollout kann das Ergebnis also ändern. Den Code deiner Anwendung führt er nicht aus, und er erkennt daher nicht, ob die Pods einer Datenbank ihre Daten replizieren.',
   watch: {
     back: 'Ergebnisse',
     copy: 'Kopie',

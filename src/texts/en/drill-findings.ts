@@ -128,7 +128,7 @@ export const english = {
     summary: (name: string) => `The StatefulSet pod \`${name}\` stays Terminating`,
     cause: (name: string, machine: string) =>
       `The StatefulSet pod \`${name}\` stays Terminating, because the kubelet on \`${machine}\` can’t confirm that it has stopped. A StatefulSet never runs two pods with the same name.`,
-    cure: 'Once you’re sure that a node is off, give it the taint `node.kubernetes.io/out-of-service`, or delete the Node. Until then, the replicas on the other nodes have to be enough.',
+    cure: 'Once you’re sure that a node is off, give it the taint `node.kubernetes.io/out-of-service`, or delete the Node. To keep serving until then, run members on other nodes that replicate their data.',
   },
   barePod: {
     summary: (name: string) => `Nothing replaces the pod \`${name}\``,

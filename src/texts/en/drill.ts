@@ -121,7 +121,7 @@ export const english = {
   unmeasured: 'Not measured',
   notes: 'How it was measured',
   limits:
-    'The test tries the pods only where they are now, so a rollout can change the result. It doesn’t run your application’s own code.',
+    'The test tries the pods only where they are now, so a rollout can change the result. It doesn’t run your application’s own code, so it can’t tell whether a database’s pods replicate their data.',
   watch: {
     back: 'Results',
     copy: 'Copy',

@@ -147,9 +147,11 @@ test('what is missing is supplied and listed, and gives the exit code 2 after th
   expect(stderr).toMatch(
     /typo.yaml: Pod default\/typo: .*htpGet.*Secret default\/db\nPriorityClass high\nNode label pool = web.*Service default\/canary\n.*--allow-missing/s,
   );
-  expect(JSON.parse(stdout)).toMatchObject({
+  const report = JSON.parse(stdout) as Report;
+  expect(report.failures).not.toEqual([]);
+  expect(stderr).toBe([...report.failures, report.error].join('\n'));
+  expect(report).toMatchObject({
     passed: false,
-    error: stderr,
     workloads: [
       { name: 'default/web', verdict: 'down' },
       { name: 'default/typo', verdict: 'unmeasured' },

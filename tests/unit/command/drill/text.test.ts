@@ -1,7 +1,7 @@
 // @covers src/command/drill/report.ts
 import { expect, test } from 'vitest';
 import { readOptions } from '../../../../src/command/drill/options.ts';
-import { concernsOf, type Report, type Row, type Trial } from '../../../../src/command/drill/report.ts';
+import { concernsOf, limitsOf, type Report, type Row, type Trial } from '../../../../src/command/drill/report.ts';
 import { formatReport } from '../../../../src/command/drill/text.ts';
 
 const TRIAL = { action: 'power-off', machine: 'worker-1', role: 'worker' } as const;
@@ -49,4 +49,13 @@ test('puts the result under a long name', () => {
   const lines = linesOf([row(`${'a'.repeat(63)}/${'b'.repeat(63)}`, 'survives', 49)]);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
   expect(lines).toContainEqual(expect.stringMatching(/^ +survives, partly/));
+});
+
+test('the last line counts what was ignored', () => {
+  expect(linesOf([row('a/ui', 'survives', 0)], {}, { ignored: ['StatefulSet a/db'] }).at(-1)).toContain('--ignore left out 1 object.');
+});
+
+test("only a report with a StatefulSet says that replicas don't replicate their data by themselves", () => {
+  expect(limitsOf([{ kind: 'Deployment' }, { kind: 'StatefulSet' }]).join()).toContain('separate databases');
+  expect(limitsOf([{ kind: 'Deployment' }]).join()).not.toContain('separate databases');
 });
