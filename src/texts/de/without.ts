@@ -53,6 +53,8 @@ export const without: Catalogue['without'] = {
     onlyPlane: 'Kein anderer API-Server ist verfügbar. kubectl schlägt fehl, und Pods werden weder eingeplant noch ersetzt.',
     worker:
       'Der Node wird nach etwa 50\u00a0s NotReady. 5 Minuten später werden seine Pods geräumt, und ihre Controller ersetzen sie auf anderen Nodes.',
+    unnoticed:
+      'Solange die Control Plane nicht arbeitet, wird der Node nicht als NotReady markiert. Seine Pods werden nicht ersetzt, und Services leiten weiter Traffic zu ihnen.',
     onlyWorker: 'Seine Pods fallen aus, und es gibt keinen anderen Worker-Node für den Ersatz.',
     'load-balancer': balancer,
     idleBalancer: 'kubectl ist nicht betroffen, weil es sich nicht über diese Maschine verbindet.',

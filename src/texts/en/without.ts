@@ -51,6 +51,8 @@ export const english = {
     onlyPlane: 'No other API server is available, so kubectl fails, and no pods are scheduled or replaced.',
     worker:
       'The node becomes NotReady after about 50\u00a0s. Its pods are evicted 5 minutes later, and their controllers replace them on other nodes.',
+    unnoticed:
+      'While the control plane isn’t working, the node isn’t marked NotReady. Its pods aren’t replaced, and Services keep routing traffic to them.',
     onlyWorker: 'Its pods stop, and there’s no other worker node for their replacements.',
     'load-balancer': balancer,
     idleBalancer: 'kubectl isn’t affected, because it doesn’t connect through this machine.',

@@ -12,6 +12,12 @@ export interface ClusterState {
 const othersServing = (name: string, machine: string, { machines }: ClusterState): number =>
   [...machines.values()].filter((each) => each.name !== machine && isServing(each, name)).length;
 
+/** Whether the control plane can mark a node NotReady. */
+function noticesNodeLoss({ machines, faults }: ClusterState): boolean {
+  const isServed = (name: string): boolean => [...machines.values()].some((each) => isServing(each, name));
+  return etcdReach(machines, faults).hasQuorum && isServed('kube-apiserver') && isServed('kube-controller-manager');
+}
+
 function describeMemberLoss(machine: string, { machines, faults }: ClusterState): string {
   const { member: words } = withoutTexts();
   const now = etcdReach(machines, faults);
@@ -57,7 +63,8 @@ export function describeComponentLoss(name: string, machine: string, seen: Clust
       return component?.leader === false ? own.standby : own.active;
     }
     case 'kubelet':
-      return seen.machines.get(machine)?.roles.includes('etcd') ? words.kubeletOfEtcd : words.kubelet;
+      if (seen.machines.get(machine)?.roles.includes('etcd')) return words.kubeletOfEtcd;
+      return noticesNodeLoss(seen) ? words.kubelet : withoutTexts().machines.unnoticed;
     case 'containerd':
     case 'lab-cloud':
     case 'kube-proxy':
@@ -83,7 +90,8 @@ export function describeMachineLoss({ name, roles }: MachineInfo, seen: ClusterS
     ...(isMember ? [describeMemberLoss(name, seen)] : []),
     ...roles.map((role) => {
       if (role === 'control-plane') return othersServing('kube-apiserver', name, seen) > 0 ? words.plane : words.onlyPlane;
-      if (role === 'worker') return workers.length > 0 ? words.worker : words.onlyWorker;
+      if (role === 'worker' && workers.length === 0) return words.onlyWorker;
+      if (role === 'worker') return noticesNodeLoss(seen) ? words.worker : words.unnoticed;
       if (role === 'load-balancer') return describeBalancerLoss(name, seen);
       return role === 'workstation' ? words[role] : '';
     }),

@@ -16,6 +16,7 @@ const machine = (name: string, role: MachineRole, components: readonly Component
 export const plane = (index: number): MachineInfo =>
   machine(`cp-${index}`, 'control-plane', [
     running('kube-apiserver'),
+    running('kube-controller-manager', { leader: index === 2 }),
     running('kube-scheduler', { leader: index === 2 }),
     etcd(index === 1 ? 'leader' : 'follower'),
   ]);

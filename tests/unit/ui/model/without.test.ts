@@ -51,6 +51,16 @@ test('a machine takes with it what runs on it', () => {
   expect(describeMachineLoss(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');
 });
 
+test.each([
+  ['quorum', [plane(1), off(plane(2)), off(plane(3))]],
+  ['an API server', [{ ...plane(1), components: plane(1).components.filter(({ name }) => name !== 'kube-apiserver') }]],
+  ['a controller manager', [{ ...plane(1), components: plane(1).components.filter(({ name }) => name !== 'kube-controller-manager') }]],
+])('without %s, the loss of a worker node or its kubelet goes unnoticed', (_missing, controlPlane) => {
+  const state = seen([...controlPlane, ...workers]);
+  expect(describeMachineLoss(workers[0]!, state)).toContain('isn’t marked NotReady');
+  expect(describeComponentLoss('kubelet', 'w-1', state)).toContain('isn’t marked NotReady');
+});
+
 test('a pod comes back if somebody else made it', () => {
   const pod = (kind?: string) => ({
     metadata: { name: 'p', ownerReferences: kind ? [{ apiVersion: 'apps/v1', uid: 'owner', kind, name: 'o' }] : [] },
