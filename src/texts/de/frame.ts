@@ -74,6 +74,7 @@ export const frame: Catalogue['frame'] = {
     notReady: (reason) => `**Der Cluster ist nicht bereit.** ${reason}`,
     renew: 'Zertifikate für mich erneuern',
     startAnew: 'Neuen Cluster starten …',
+    powerOn: (names) => `${names.length === 1 ? names[0] : `${names.length} Maschinen`} einschalten`,
     allDeleted: 'Dabei wird alles in diesem Cluster gelöscht.',
     deleteIt: 'Löschen und neu beginnen',
     notStarted: (reason) => `Es ließ sich kein neuer Cluster starten: ${reason}`,

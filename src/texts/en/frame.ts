@@ -73,6 +73,7 @@ export const english = {
     notReady: (reason: string) => `**The cluster isn’t ready.** ${reason}`,
     renew: 'Renew the certificates for me',
     startAnew: 'Start a new cluster…',
+    powerOn: (names: readonly string[]) => `Power on ${names.length === 1 ? names[0] : `${names.length} machines`}`,
     allDeleted: 'This deletes everything in the cluster.',
     deleteIt: 'Delete and start over',
     notStarted: (reason: string) => `Couldn’t start a new cluster: ${reason}`,

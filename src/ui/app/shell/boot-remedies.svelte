@@ -1,4 +1,4 @@
-<!-- Offers a fix for a cluster that doesn't become ready: renewing its certificates, or deleting it. -->
+<!-- Offers a fix for a cluster that doesn't become ready: powering on its control plane, renewing its certificates, or deleting it. -->
 <script lang="ts">
   import { frameTexts } from '#texts/en/frame.ts';
   import { reasonOf } from '#texts/reason-of.ts';
@@ -11,10 +11,18 @@
   let isConfirming = $state(false);
   let isResetting = $state(false);
 
-  const renew = () =>
-    lab.undo
-      .run(texts.renew, () => lab.lab?.machines.renewCertificates())
-      .catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+  /** The API doesn't depend on worker nodes. */
+  const off = $derived([...lab.machines.values()].filter(({ power, roles }) => power === 'off' && roles.some((role) => role !== 'worker')));
+
+  const repair = (what: string, action: () => Promise<unknown> | undefined) =>
+    lab.undo.run(what, action).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+
+  function powerOn(): void {
+    const names = off.map(({ name }) => name);
+    void repair(texts.powerOn(names), async () => {
+      for (const name of names) await lab.lab?.machines.powerOn(name);
+    });
+  }
 
   async function answer(isConfirmed: boolean): Promise<void> {
     isConfirming = false;
@@ -31,8 +39,10 @@
   }
 </script>
 
-{#if lab.faults.some(({ kind }) => kind === 'certificates')}
-  <Button onclick={renew}>{texts.renew}</Button>
+{#if lab.boot.isRecoverable && off.length > 0}
+  <Button onclick={powerOn}>{texts.powerOn(off.map(({ name }) => name))}</Button>
+{:else if lab.faults.some(({ kind }) => kind === 'certificates')}
+  <Button onclick={() => repair(texts.renew, () => lab.lab?.machines.renewCertificates())}>{texts.renew}</Button>
 {:else}
   <Button aria-disabled={isResetting} onclick={() => (isConfirming = !isResetting)}>{texts.startAnew}</Button>
   {#if isConfirming}<Confirm question={texts.allDeleted} action={texts.deleteIt} onAnswer={answer} />{/if}
