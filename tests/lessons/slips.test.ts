@@ -20,6 +20,7 @@ const UNNAMED = [
   'replace-an-etcd-member, flag:  --upload-certs → ',
   'replace-an-etcd-member, flag:  --print-join-command → ',
   'helm-and-kustomize, name: nginx → nnginx',
+  'kill-an-api-server, flag:  --server=https://10.0.0.12:6443 → ',
 ];
 
 const sessionOf = ({ course }: Visit) => course().present!.session;
