@@ -1,6 +1,7 @@
 /** Which sysctls a pod may set. */
 import { expect, it } from 'vitest';
-import { sysctlProblem } from '../../../../src/node/kubelet/sysctls.ts';
+import { CURRENT, releaseNamed } from '#releases';
+import { allowedSysctls, sysctlProblem } from '../../../../src/node/kubelet/sysctls.ts';
 import { podOf } from './pod-fixtures.ts';
 
 it.each<[string, string[], object, string | undefined]>([
@@ -13,5 +14,5 @@ it.each<[string, string[], object, string | undefined]>([
   ['vm.swappiness', ['vm.*'], {}, 'not allowlisted'],
 ])('judges %s with the allowed list %j and %j', (name, allowed, spec, problem) => {
   const pod = podOf({ ...spec, securityContext: { sysctls: [{ name, value: '1' }] } });
-  expect(sysctlProblem(pod, allowed)).toBe(problem && `forbidden sysctl: "${name}" ${problem}`);
+  expect(sysctlProblem(pod, allowedSysctls(releaseNamed(CURRENT), allowed))).toBe(problem && `forbidden sysctl: "${name}" ${problem}`);
 });

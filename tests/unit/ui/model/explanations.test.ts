@@ -37,7 +37,7 @@ test.each([
   ['kube-proxy', 'w-1', ['lb/load-balancer']],
   ['containerd', 'w-2', ['w-2/kubelet']],
   ['etcd', 'cp-2', ['cp-2/kube-apiserver', 'cp-1/etcd', 'cp-3/etcd']],
-  ['kube-apiserver', 'cp-3', ['cp-3/kube-scheduler', 'lb/load-balancer', 'cp-3/etcd']],
+  ['kube-apiserver', 'cp-3', ['cp-3/kube-controller-manager', 'cp-3/kube-scheduler', 'lb/load-balancer', 'cp-3/etcd']],
 ])('the panel of %s on %s lists who calls it, and then whom it calls', (name, at, expected) => {
   const partners = partnersOf(name, at, [...whole.machines.values()], 'stacked');
   expect(partners.map((each) => `${each.machine}/${each.component}`)).toEqual(expected);
