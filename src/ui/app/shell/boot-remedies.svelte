@@ -13,13 +13,14 @@
 
   /** The API doesn't depend on worker nodes. */
   const off = $derived([...lab.machines.values()].filter(({ power, roles }) => power === 'off' && roles.some((role) => role !== 'worker')));
+  const powerOnLabel = $derived(off.length === 1 ? texts.powerOn(off[0]!.name) : texts.powerOnSeveral(off.length));
 
   const repair = (what: string, action: () => Promise<unknown> | undefined) =>
     lab.undo.run(what, action).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
 
   function powerOn(): void {
     const names = off.map(({ name }) => name);
-    void repair(texts.powerOn(names), async () => {
+    void repair(powerOnLabel, async () => {
       for (const name of names) await lab.lab?.machines.powerOn(name);
     });
   }
@@ -40,7 +41,7 @@
 </script>
 
 {#if lab.boot.isRecoverable && off.length > 0}
-  <Button onclick={powerOn}>{texts.powerOn(off.map(({ name }) => name))}</Button>
+  <Button onclick={powerOn}>{powerOnLabel}</Button>
 {:else if lab.faults.some(({ kind }) => kind === 'certificates')}
   <Button onclick={() => repair(texts.renew, () => lab.lab?.machines.renewCertificates())}>{texts.renew}</Button>
 {:else}
