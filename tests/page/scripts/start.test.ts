@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonOf } from '#lessons';
+import { needsInstall } from '../../../scripts/freshness.mjs';
 import { findOldestNode } from '../../../scripts/testing/programs.mjs';
 import { root } from '../../gates/source.ts';
 import { openLab } from '../lab-page.ts';
@@ -20,6 +21,8 @@ const NOT_COPIED = ['.git', '.svelte-check', 'node_modules', 'dist', 'lib', 'rel
 
 /** Resolves to the URL that `npm start` prints. */
 function startCopy(): Promise<string> {
+  // The copy would reinstall through its link, and so empty this checkout's node_modules while other tests use it.
+  if (needsInstall()) throw new Error('package-lock.json has changed since the last install. Run npm ci first.');
   const cwd = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-start-')));
   cpSync(root, cwd, { recursive: true, preserveTimestamps: true, filter: (path) => !NOT_COPIED.includes(relative(root, path)) });
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
