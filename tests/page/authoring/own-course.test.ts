@@ -95,7 +95,7 @@ test('a learner takes an author’s course from its list to its results', STORY,
   });
 
   await step('a lesson has its image and its translation, and a preview shows changed text at the same step', async () => {
-    await press('Continue');
+    await press('Start');
     await lesson.atStep(1);
     await expect.poll(() => lesson.part('img').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
     await lesson.button('continue').click();
