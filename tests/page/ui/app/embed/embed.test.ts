@@ -77,7 +77,7 @@ describe('embedded', () => {
       await frame.evaluate(() => lab.machines.powerOff('control-plane'));
       await embed(TINY);
       await says('The cluster isn’t ready.');
-      await button('Power on control-plane').click();
+      await frame.getByRole('region', { name: 'Kill the etcd leader' }).getByRole('button', { name: 'Power on control-plane' }).click();
       await says(/^Healthy/);
       expect(await frame.locator('.notice[data-tone=error]').count()).toBe(0);
     });
