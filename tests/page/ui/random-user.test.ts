@@ -29,6 +29,6 @@ test('its checks notice a wrong URL and a covered control', async () => {
   await problem().toBe('');
   await page.evaluate(() => history.replaceState(null, '', '#etcd'));
   await problem().toContain("doesn't name the view");
-  await page.evaluate(() => document.body.insertAdjacentHTML('beforeend', '<div style="position: fixed; inset: 0"></div>'));
+  await page.evaluate(() => document.body.insertAdjacentHTML('beforeend', '<div style="position: fixed; inset: 0; z-index: 9999"></div>'));
   await problem().toContain('covers the focused <button');
 });

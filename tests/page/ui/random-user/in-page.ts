@@ -56,7 +56,7 @@ export function pageProblem(): string {
     const [query, named] = [new URLSearchParams(location.search), new URLSearchParams(options)];
     const stage = Object.entries(views).find(([, selector]) => shown(`.stage ${selector}`) && !shown('.replay'))?.[0];
     const panel = shown('[aria-selected=true] [data-panel]')?.dataset['panel'];
-    const scene = shown('.switcher [aria-current]')?.dataset['value'];
+    const scene = stage === 'map' && shown('.switcher [aria-current]')?.dataset['value'];
     const wrong = {
       view: stage !== undefined && stage !== path.split('/')[0],
       'empty view': shown('.page:not(.setting-up) .stage') && !shown('.stage > :not(.notices)'),
