@@ -1,5 +1,6 @@
 /** Runs a lesson's actions on the cluster: commands, faults, API requests and fast-forwarded waits. */
 import type { Lab, LabFact } from '#lab';
+import { lineOnlyReads } from './command-lines/calls.ts';
 import type { Play, Template } from './file/lesson.ts';
 import { isTrue, textOf, type Values } from './values.ts';
 
@@ -58,6 +59,23 @@ export async function atPreparingRate({ time }: Lab, work: () => Promise<void>):
     await work();
   } finally {
     await time.setRate(1);
+  }
+}
+
+/** Whether an action may change the lesson's cluster. A drill works on a copy, and a button's own actions are judged when they run. */
+export function changesCluster(play: Play, values: Values): boolean {
+  switch (play.do) {
+    case 'wait':
+    case 'drill':
+    case 'guess':
+    case 'act':
+      return false;
+    case 'run':
+      return !lineOnlyReads(textOf(play.line, values) ?? '');
+    case 'request':
+      return play.method !== 'GET';
+    default:
+      return true;
   }
 }
 

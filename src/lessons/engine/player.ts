@@ -3,7 +3,7 @@ import type { DrillAction, Lab } from '#lab';
 import type { ClusterSpec } from '#spec';
 import type { Play } from './file/lesson.ts';
 import type { Answer } from './outcomes.ts';
-import { doPlay } from './play.ts';
+import { changesCluster, doPlay } from './play.ts';
 import type { Values } from './values.ts';
 import type { Waits } from './waits.ts';
 
@@ -26,16 +26,36 @@ interface PlayerHost {
   onChange(): void;
 }
 
+/** A list of actions that is being played, with the indexes of its current action and of those that change the cluster. */
+interface Playing {
+  readonly plays: readonly Play[];
+  readonly changes: readonly number[];
+  at: number;
+}
+
+const hasBegunChanges = ({ changes, at }: Playing): boolean => changes.some((index) => index <= at);
+const hasChangesLeft = ({ changes, at }: Playing): boolean => changes.some((index) => index >= at);
+
 export class Player {
   /** The lab's wall clock time when the current wait began, if one is running. */
   forwardSinceMs: number | undefined;
 
-  #lists = 0;
+  readonly #lists = new Set<Playing>();
 
   constructor(private readonly stage: PlayerHost) {}
 
   get isPlaying(): boolean {
-    return this.#lists > 0;
+    return this.#lists.size > 0;
+  }
+
+  /** Whether a list has begun to change the cluster and hasn't finished its last change. */
+  get isHalfDone(): boolean {
+    return [...this.#lists].some((list) => hasBegunChanges(list) && hasChangesLeft(list));
+  }
+
+  /** Whether this list has made all of its changes, and is still playing actions that only wait or read. */
+  hasMadeChanges(plays: readonly Play[] | undefined): boolean {
+    return [...this.#lists].some((list) => list.plays === plays && hasBegunChanges(list) && !hasChangesLeft(list));
   }
 
   /**
@@ -46,9 +66,12 @@ export class Player {
     const { step, restores } = stage.position();
     const isCurrent = (): boolean => restores === stage.position().restores;
     let hasOverrun = false;
-    this.#lists++;
+    const changes = plays.flatMap((play, at) => (changesCluster(play, stage.values) ? [at] : []));
+    const list: Playing = { plays, changes, at: 0 };
+    this.#lists.add(list);
     try {
-      for (const play of plays) {
+      for (const [at, play] of plays.entries()) {
+        list.at = at;
         await stage.untilReady();
         if (!isCurrent()) return;
         await this.#do(play, session);
@@ -58,7 +81,7 @@ export class Player {
     } catch (error) {
       if (isCurrent()) throw error;
     } finally {
-      this.#lists--;
+      this.#lists.delete(list);
     }
   }
 

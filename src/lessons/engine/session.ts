@@ -25,7 +25,7 @@ import { isInterim } from './findings/finding.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
-import { callsOf, isAttempt, onlyReads } from './command-lines/calls.ts';
+import { callsOf, isAttempt, lineOnlyReads } from './command-lines/calls.ts';
 
 /**
  * The counters relate as follows:
@@ -244,7 +244,7 @@ export class LessonSession {
     const step = this.#options.lesson.steps[at];
     if (!step?.checks.length || this.#passed.length > at) return this.untilStepOpens();
     const lines = (step.solutions[0] ?? []).flatMap((play) => (play.do === 'run' ? (this.textOf(play.line) ?? []) : []));
-    const reads = lines.filter((line) => callsOf(line).length > 0 && callsOf(line).every(onlyReads));
+    const reads = lines.filter(lineOnlyReads);
     const aborter = new AbortController();
     const reading = this.#options.lab.run(reads.join('\n'), { session: 'reading', signal: aborter.signal });
     void ignoreFailure(reading, 'if the step stays open, its whole solution is played');
@@ -283,9 +283,9 @@ export class LessonSession {
     if (!this.life.isStepOpen && !this.#player.isPlaying) await this.#waits.until(() => this.life.isStepOpen);
   }
 
-  /** Whether it's safe to save. A resumed attempt couldn't finish actions that were in progress. */
+  /** Whether it's safe to save. A resumed attempt couldn't finish changes that the lesson's actions have only begun. */
   get isAtRest(): boolean {
-    return this.life.isStepOpen && !this.#player.isPlaying && this.state.yourTurn !== 'preparing';
+    return this.life.isStepOpen && !this.#player.isHalfDone && this.state.yourTurn !== 'preparing';
   }
 
   /** Whether the session has the snapshot from when a step began. Without one, going back needs a new cluster. */
@@ -324,7 +324,8 @@ export class LessonSession {
   #mark(): SessionMark {
     const run = this.life.isStepOpen ? this.#run.mark() : undefined;
     const yourTurn = this.#yourTurnResult ?? (this.state.yourTurn === 'open' ? 'open' : undefined);
-    const { hasActed } = this.state;
+    // A button that is only waiting for the effect of its changes counts as pressed, so that a resumed attempt doesn't ask for them again.
+    const hasActed = this.state.hasActed || this.#player.hasMadeChanges(this.#step?.act?.plays);
     return {
       passed: this.#passedByLearner,
       run,

@@ -43,6 +43,7 @@ export const status: Catalogue['status'] = {
   unnoticed: (count) => `Kubernetes hat es noch nicht bemerkt: ${count}`,
   leads: (machine) => `etcd-Leader: ${machine}`,
   notKept: 'wird nicht gespeichert',
+  notSavedYet: 'Noch nicht gespeichert',
   hasLeader: 'etcd hat einen Leader',
   electsLeader: 'wartet auf etcd',
   serversReady: (ready, all) => `${ready} von ${all} API-Servern bereit`,

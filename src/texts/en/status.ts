@@ -48,6 +48,8 @@ export const english = {
   leads: (machine: string) => `etcd leader: ${machine}`,
   /** Shown if the cluster isn't stored, and so is lost when the tab closes. */
   notKept: 'not saved',
+  /** Shown while a save has to wait, as for a lesson's action that has only begun its changes. */
+  notSavedYet: 'Your work isn’t saved yet',
   hasLeader: 'etcd has a leader',
   electsLeader: 'waiting for etcd',
   serversReady: (ready: number, all: number) => `${ready} of ${all} API servers ready`,

@@ -18,6 +18,9 @@ export function placeOf({ lab, learning, parameters: { cluster, ephemeral } }: V
 export const isTemporary = ({ learning, storage }: Views): boolean =>
   learning.attempt ? learning.watch(learning.attempt).status !== 'kept' : storage.isInMemory;
 
+/** Whether the learner's latest work has been waiting for a save for more than a few seconds. */
+export const isSaveLate = ({ learning }: Views): boolean => learning.watch(learning.attempt)?.isLate === true;
+
 /**
  * Returns a name that tells a frame's attempt from others, because a course may embed one lesson at several steps, or one task with several
  * seeds. The name is derived from `step` or `seed`, which the page later rewrites, so it's also saved in the URL as `attempt`. A reload and

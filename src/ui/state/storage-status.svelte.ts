@@ -4,6 +4,7 @@ import { reasonOf } from '#texts/reason-of.ts';
 import { ignoreFailure } from '#stdlib';
 import { meansFullStorage } from '../model/lab-errors.ts';
 import type { StoredClusters } from './lab/stored-clusters.ts';
+import { keepChoice, keptChoice } from './preferences/kept-choices.ts';
 
 export type LoadStoredClusters = () => Promise<StoredClusters>;
 type OfflineCopy =
@@ -39,6 +40,17 @@ export class StorageStatus {
     const manager: StorageManager | undefined = navigator.storage;
     this.#isPersisted =
       (await ignoreFailure(asks ? manager?.persist() : manager?.persisted(), 'the page says that data may be deleted')) ?? false;
+  }
+
+  /**
+   * Requests persistent storage after the learner's work. Chromium and Safari decide silently by how much the site is used, so a later
+   * request may succeed. Firefox shows a prompt, and is asked only once.
+   */
+  requestPersistence(): void {
+    if (this.#isPersisted) return;
+    const showsPrompt = navigator.userAgent.includes('Firefox/');
+    if (showsPrompt && (keptChoice('persistence', ['asked']) || !keepChoice('persistence', 'asked'))) return;
+    void this.checkPersistence(true);
   }
 
   /** The browser's error message if it denies storage. */

@@ -17,6 +17,8 @@ const LAST_WRITE_AFTER_MS = 3_000;
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
 /** The longest that output waits for a save. After that, the page still asks before it closes. */
 const OUTPUT_WAIT_MS = 5_000;
+/** How long the learner's work may wait for a save before the page says so. */
+const LATE_AFTER_MS = 3_000;
 /** How many saves one command's output gets without a pause between them. */
 const PROMPT_SAVES_MAX = 4;
 
@@ -71,6 +73,8 @@ export class OpenAttempt {
   problem = '';
   /** Whether a command was running at the latest snapshot. */
   isBusy = false;
+  /** Whether the learner's work has been waiting for a save for more than a few seconds. */
+  isLate = false;
   #phase: 'preparing' | 'working' | 'ended' = 'preparing';
   #claim: Claim | undefined;
   #changes = 0;
@@ -89,6 +93,7 @@ export class OpenAttempt {
   /** The learner's files that no snapshot has yet. They're copied to "Recovered files" if the attempt ends now. */
   #unsavedFiles: readonly HomeFile[] = [];
   #cancelTimer: (() => void) | undefined;
+  #cancelLateTimer: (() => void) | undefined;
   #queue: Promise<void>;
   readonly #cleanups: (() => void)[] = [];
   /** Stops waiting for the current save, whose call to the cluster would never settle if the cluster closes. */
@@ -131,6 +136,7 @@ export class OpenAttempt {
 
   loseLock(status: 'elsewhere' | 'moved'): void {
     this.status = status;
+    this.#stopExpectingSave();
     this.host.onChange();
   }
 
@@ -169,7 +175,23 @@ export class OpenAttempt {
     const hadWork = this.head.hasWork;
     this.head = { ...this.head, hasWork: true };
     this.#noteChange();
+    this.#expectSave();
     if (!hadWork) this.host.onChange();
+  }
+
+  /** Sets `isLate` unless a snapshot is taken soon. */
+  #expectSave(): void {
+    if (this.#phase !== 'working' || this.status !== 'kept' || !this.isUnsaved) return;
+    this.#cancelLateTimer ??= this.host.device.after(LATE_AFTER_MS, () => {
+      this.isLate = true;
+      this.host.onChange();
+    });
+  }
+
+  #stopExpectingSave(): void {
+    this.#cancelLateTimer?.();
+    this.#cancelLateTimer = undefined;
+    this.isLate = false;
   }
 
   /** Records files that a later setup has written, so that they don't count as the learner's. */
@@ -288,6 +310,8 @@ export class OpenAttempt {
       if (isLeaving && !hasNews && !isExamKey(this.head.key)) this.#postpone(attempt);
       else void store.write(attempt);
       [this.#savedChanges, this.#savedView, this.problem] = [changes, view, ''];
+      this.#stopExpectingSave();
+      if (this.head.hasWork) this.#expectSave();
     } catch (error) {
       this.problem = errorMessage(error);
     }
@@ -326,6 +350,7 @@ export class OpenAttempt {
   async end(): Promise<void> {
     this.#phase = 'ended';
     this.#cancelTimer?.();
+    this.#stopExpectingSave();
     this.#abandonSave?.();
     for (const cleanup of this.#cleanups) cleanup();
     await Promise.all([this.#queue, this.host.store.recover(this.head, this.#unsavedFiles)]);

@@ -154,3 +154,9 @@ export function onlyReads(call: Call): boolean {
   const verbs = [corrected(verb, GRAMMARS.get(program)?.verbs ?? []), second];
   return READING_PROGRAMS.includes(program) || verbs.some((each) => READING_VERBS.includes(each));
 }
+
+/** Whether a line parses, and all of its commands are known to change nothing. */
+export function lineOnlyReads(line: string): boolean {
+  const calls = callsOf(line);
+  return calls.length > 0 && calls.every(onlyReads);
+}

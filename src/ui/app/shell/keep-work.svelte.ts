@@ -1,6 +1,6 @@
 /**
- * Protects the learner's work. It warns before an unload that would lose work, makes backups on devices that can't show that warning, and
- * reopens the editor's tabs when the learner returns to a cluster.
+ * Protects the learner's work. It warns before an unload that would lose work, makes backups on devices that can't show that warning,
+ * requests persistent storage, and reopens the editor's tabs when the learner returns to a cluster.
  */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
@@ -62,6 +62,33 @@ function saveWithoutUnloadEvent(views: Views): void {
   });
 }
 
+/** Requests persistent storage after the first change to a stored cluster or attempt, and whenever the progress changes. */
+function requestPersistenceAfterWork(views: Views): void {
+  const { lab, learning, storage } = views;
+  const request = (): void => untrack(() => storage.requestPersistence());
+  const attempt = $derived(learning.attempt);
+  const hasKeptWork = $derived(learning.watch(attempt)?.head.hasWork === true && !isTemporary(views));
+  const progress = $derived(learning.watch(learning.course)?.progress.all);
+  let knownProgress: typeof progress;
+
+  $effect(() => {
+    if (attempt && hasKeptWork) request();
+  });
+  $effect(() => {
+    if (attempt || storage.isInMemory) return undefined;
+    const stop = lab.lab?.on('change', () => {
+      stop?.();
+      request();
+    });
+    return stop;
+  });
+  $effect(() => {
+    const known: unknown[] | undefined = knownProgress && Object.values(knownProgress);
+    if (known && Object.values(progress ?? {}).some((records) => !known.includes(records))) request();
+    knownProgress = progress;
+  });
+}
+
 /** Sets up the unload warning, the backups and the reopening of editor tabs. Its effects last as long as the component that calls it. */
 export function keepWork(views: Views): void {
   const { lab, learning, layout, parameters, recovered, storage } = views;
@@ -90,6 +117,7 @@ export function keepWork(views: Views): void {
   );
 
   saveWithoutUnloadEvent(views);
+  requestPersistenceAfterWork(views);
   $effect(() => lab.lab?.on('change', () => (isOwnChanged ||= !learning.attempt)));
   $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views, isOwnChanged) && event.preventDefault()));
   $effect(() => {

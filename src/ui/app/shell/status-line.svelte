@@ -3,6 +3,7 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import { timeTexts } from '#texts/en/time.ts';
   import { frameTexts } from '#texts/en/frame.ts';
+  import { statusTexts } from '#texts/en/status.ts';
   import { clusterStatus } from '../../model/cluster-status.ts';
   import { clockText } from '../../model/lab-clock.ts';
   import { getViews } from '../../state/context.ts';
@@ -12,7 +13,7 @@
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
   import Icon from '../../components/icon.svelte';
   import Popover from '../../components/popover.svelte';
-  import { isTemporary } from '../../state/place.ts';
+  import { isSaveLate, isTemporary } from '../../state/place.ts';
 
   const { isShort = false }: { isShort?: boolean } = $props();
   const views = getViews();
@@ -38,7 +39,11 @@
       }),
   );
   const label = $derived(`${lab.isPast ? timeTexts().at(clockText(lab.nowMs)) : ''}${status.label}`);
-  const parts = $derived([...status.more, ...(parameters.readonly ? [texts.readonly] : [])]);
+  const parts = $derived([
+    ...(isSaveLate(views) ? [statusTexts().notSavedYet] : []),
+    ...status.more,
+    ...(parameters.readonly ? [texts.readonly] : []),
+  ]);
   const rest = $derived(parts.map((part) => ` · ${part}`).join(''));
   const isHidden = $derived(mustHideFault(learning) || awaitsGrade(learning));
   let spoken = '';

@@ -14,7 +14,7 @@
   import ViewLinks from './view-links.svelte';
   import NotLoaded from '../../features/cluster/map/not-loaded.svelte';
   import NewClusterButton from '../../features/cluster/new-cluster/new-cluster-button.svelte';
-  import { isTemporary } from '../../state/place.ts';
+  import { isSaveLate, isTemporary } from '../../state/place.ts';
   import { offersDrill } from '../../state/places.ts';
 
   const loadExamBar = () => import('./exam-bar.svelte');
@@ -43,7 +43,8 @@
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <div class="cluster-state flex-row">
       <StatusLine isShort />
-      {#if !startup.elsewhere}<p class="simulated truncated fine-print">{about.join(' · ')}</p>{/if}
+      {#if isSaveLate(views)}<p class="simulated unsaved truncated fine-print">{statusTexts().notSavedYet}</p>
+      {:else if !startup.elsewhere}<p class="simulated truncated fine-print">{about.join(' · ')}</p>{/if}
     </div>
     <OfflineWarning />
     {#if !layout.isCompact}
@@ -106,6 +107,10 @@
     min-width: 0;
     padding-inline: var(--s1);
     text-align: right;
+  }
+  .unsaved {
+    color: var(--warn);
+    font-weight: 600;
   }
   @container page (max-width: 1399.98px) {
     .cluster-state:not(:has(:global(.restart))) {

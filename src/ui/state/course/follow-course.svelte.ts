@@ -5,7 +5,7 @@ import { activeLanguage } from '#texts/active-language.svelte.ts';
 import { on } from 'svelte/events';
 import { savingTexts } from '#texts/en/saving.ts';
 import type { Views } from '../context.ts';
-import { keepChoice, keptChoice } from '../preferences/kept-choices.ts';
+import { keepChoice } from '../preferences/kept-choices.ts';
 import { FIRST_ROUTE } from '../router/route.ts';
 import { openFromUrl, writeToUrl } from './course-url.ts';
 
@@ -21,11 +21,6 @@ function showSession({ lab, router, addressBar, learning }: Views): void {
   router.adjust({ panel });
   // Don't add a history entry, because the link that opened the page already has one.
   if (isFromUrl) router.takeNavigation();
-}
-
-/** Requests persistent storage, but only once, because Firefox prompts the user for it. */
-function requestPersistence({ storage }: Views): void {
-  if (!keptChoice('persistence', ['asked']) && keepChoice('persistence', 'asked')) void storage.checkPersistence(true);
 }
 
 /** Tells a scenario when the learner uses its cluster, which the dock's own bar doesn't. Returns a function that stops it. */
@@ -58,7 +53,6 @@ export function followCourse(course: Course, views: Views): () => void {
     if (session && !isOpen && !counts) lab.notify(() => savingTexts().resetElsewhere);
     if (scenario && scenario !== learning.scenario && !counts) lab.notify(() => savingTexts().lost.scenario.reset);
     counts = course.attempts.counts;
-    if (learning.lesson?.session.state.phase === 'finished') requestPersistence(views);
     const { phase, yourTurn } = learning.lesson?.session.state ?? {};
     if (phase === 'preparing' || yourTurn === 'preparing') trace.setupEndMs = Infinity;
     else if (trace.setupEndMs === Infinity) trace.setupEndMs = learning.lesson ? (lab.lab?.time.now ?? 0) : 0;
