@@ -1,6 +1,6 @@
 /** A kustomization's `configurations`, which name further fields for the built-in transformers. They also apply to its overlays. */
 import { affix, setNamespaceIn } from './configured-transformers.ts';
-import type { FieldSpec } from './field-path.ts';
+import type { FieldSpec, TypeSpec } from './field-path.ts';
 import type { Kustomization } from './kustomization.ts';
 import type { Referrers } from './references.ts';
 import type { Resource } from './resource.ts';
@@ -18,7 +18,7 @@ type Field =
   | 'varReference';
 
 export interface Configuration extends Partial<Record<Field, readonly FieldSpec[]>> {
-  readonly nameReference?: readonly { readonly kind?: string; readonly fieldSpecs?: readonly FieldSpec[] }[];
+  readonly nameReference?: readonly (TypeSpec & { readonly fieldSpecs?: readonly FieldSpec[] })[];
 }
 
 /** Several configurations can name the same field, which still gets a prefix only once. */
@@ -28,7 +28,9 @@ export function specsOf(configurations: readonly Configuration[], field: Field):
 }
 
 export const referrersOf = (configurations: readonly Configuration[]): Referrers[] =>
-  configurations.flatMap(({ nameReference = [] }) => nameReference.map(({ kind = '', fieldSpecs = [] }) => ({ kind, fields: fieldSpecs })));
+  configurations.flatMap(({ nameReference = [] }) =>
+    nameReference.map(({ fieldSpecs = [], ...type }) => ({ ...type, fields: fieldSpecs })),
+  );
 
 /** Gives the further fields the kustomization's namespace, prefix, suffix, labels and annotations. */
 export function setFurtherMetadata(

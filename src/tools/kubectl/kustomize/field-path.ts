@@ -4,13 +4,16 @@ import { isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { fill, valueIn } from './dotted-path.ts';
 
-/** A field path, and the types of object that it applies to. */
-export interface FieldSpec {
-  readonly path: string;
-  /** An undefined kind, group or version matches any. */
+/** Selects types of object. A kind, group or version that is undefined or empty matches any. */
+export interface TypeSpec {
   readonly kind?: string;
   readonly group?: string;
   readonly version?: string;
+}
+
+/** A field path, and the types of object that it applies to. */
+export interface FieldSpec extends TypeSpec {
+  readonly path: string;
   /** Whether to create missing maps along the path. */
   readonly create?: boolean;
 }
@@ -48,8 +51,8 @@ export function changeField(
   if (changed !== undefined) fill(slot, changed);
 }
 
-/** Whether a FieldSpec applies to the object's type. */
-export function isSpecFor(spec: FieldSpec, object: JsonObject): boolean {
+/** Whether a spec applies to the object's type. */
+export function isSpecFor(spec: TypeSpec, object: JsonObject): boolean {
   const [group = '', version = ''] = /^(?:(.*)\/)?(.*)$/.exec(String(object['apiVersion'] ?? ''))!.slice(1);
   return (
     (!spec.kind || spec.kind === object['kind']) && (!spec.group || spec.group === group) && (!spec.version || spec.version === version)

@@ -1,13 +1,17 @@
 /** Looks up a resource by a name that it had earlier in the build. Overlays of one base share such names, so the matches are ranked. */
 import { CommandError } from '../errors.ts';
+import { isSpecFor, type TypeSpec } from './field-path.ts';
 import { effectiveNamespace, identityOf, identityText, type Resource } from './resource.ts';
 
 export interface Reference {
   readonly referrer: Resource;
-  readonly kind: string;
+  /** The resource must fit each of these. */
+  readonly types: readonly TypeSpec[];
   readonly name: string;
   /** Only a binding's subject and a webhook's Service can state one. */
-  readonly namespace?: string | undefined;
+  readonly namespace: string | undefined;
+  /** Where to look besides the referrer's own namespace. `default` doesn't include the resources that have no namespace. */
+  readonly furtherNamespaces: ReadonlySet<string>;
 }
 
 /** How well a resource's prefixes, or its suffixes, fit the referrer's. */
@@ -16,10 +20,15 @@ const KINSHIP = { conflicting: 0, unknown: 1, shared: 2 } as const;
 const currentNamespace = (resource: Resource): string => effectiveNamespace(identityOf(resource));
 const firstNamespace = (resource: Resource): string => effectiveNamespace(resource.earlier[0] ?? identityOf(resource));
 
-function areNeighbors(a: Resource, b: Resource): boolean {
-  const namespaces = [a, b].map(currentNamespace);
-  return namespaces.includes('') || namespaces[0] === namespaces[1];
+function isInReach(resource: Resource, { referrer, furtherNamespaces }: Reference): boolean {
+  const namespaces = [resource, referrer].map(currentNamespace);
+  const isEitherClusterScoped = namespaces.includes('');
+  return isEitherClusterScoped || namespaces[0] === namespaces[1] || furtherNamespaces.has(identityOf(resource).namespace);
 }
+
+/** A patch can change a kind. Any of the former kinds then goes with any of the former names. */
+const hadType = ({ object, earlier }: Resource, type: TypeSpec): boolean =>
+  earlier.some(({ kind }) => isSpecFor(type, { apiVersion: object['apiVersion'], kind }));
 
 /** Both lists end with what the outermost kustomization added. Bases further in may have added more to either. */
 function kinshipOf(ours: readonly string[], theirs: readonly string[]): number {
@@ -35,27 +44,25 @@ export class FormerNames {
   readonly #bearers = new Map<string, Set<Resource>>();
 
   constructor(private readonly resources: readonly Resource[]) {
-    for (const resource of resources) {
-      for (const { kind, name } of resource.earlier) {
-        const key = `${kind}/${name}`;
-        this.#bearers.set(key, (this.#bearers.get(key) ?? new Set<Resource>()).add(resource));
-      }
-    }
+    for (const resource of resources)
+      for (const { name } of resource.earlier) this.#bearers.set(name, (this.#bearers.get(name) ?? new Set<Resource>()).add(resource));
   }
 
-  /** A stated namespace means the one in the source files, if a neighbor was written with it. Otherwise it means the one in the output. */
-  #isInScope(resource: Resource, { referrer, namespace }: Reference): boolean {
-    if (namespace === undefined) return areNeighbors(resource, referrer);
-    const endsThere = currentNamespace(resource) === namespace;
-    if (firstNamespace(resource) === namespace) return endsThere || areNeighbors(resource, referrer);
-    return endsThere && !this.resources.some((other) => firstNamespace(other) === namespace && areNeighbors(other, referrer));
+  /** A stated namespace means the one in the source files, if anything in reach was written with it. Otherwise it means the final one. */
+  #matchesOf(reference: Reference): Resource[] {
+    const { types, name, namespace } = reference;
+    const bearers = [...(this.#bearers.get(name) ?? [])];
+    const matches = bearers.filter((each) => types.every((type) => hadType(each, type)) && isInReach(each, reference));
+    if (namespace === undefined || matches.length === 0) return matches;
+    const isInSources = this.resources.some((other) => firstNamespace(other) === namespace && isInReach(other, reference));
+    const namespaceOf = isInSources ? firstNamespace : currentNamespace;
+    return matches.filter((each) => namespaceOf(each) === namespace);
   }
 
   /** Returns the best match. A tie means none, unless the rivals were renamed along with the referrer: then it throws CommandError. */
   find(reference: Reference): Resource | undefined {
-    const { referrer, kind, name } = reference;
-    const matches = [...(this.#bearers.get(`${kind}/${name}`) ?? [])].filter((each) => this.#isInScope(each, reference));
-    const kinships = matches.map((each) => kinshipBetween(referrer, each));
+    const matches = this.#matchesOf(reference);
+    const kinships = matches.map((each) => kinshipBetween(reference.referrer, each));
     const closest = Math.max(...kinships);
     const [first, ...rivals] = matches.filter((_, at) => kinships[at] === closest);
     if (!first || rivals.length === 0) return first;

@@ -1,14 +1,14 @@
 /** Updates references to resources that the build has renamed, such as a pod's reference to a ConfigMap. */
+import type { JsonObject } from '#apimachinery';
 import { isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
-import { changeField, isSpecFor, partsOf, type FieldSpec } from './field-path.ts';
+import { changeField, isSpecFor, partsOf, type FieldSpec, type TypeSpec } from './field-path.ts';
 import { FormerNames } from './former-names.ts';
 import { podSpecPaths } from './pod-templates.ts';
-import type { Resource } from './resource.ts';
+import { identityOf, identityText, type Resource } from './resource.ts';
 
-/** A kind, and the fields in other objects that can hold the name of an object of that kind. */
-export interface Referrers {
-  readonly kind: string;
+/** A type, and the fields in other objects that can hold the name of an object of that type. */
+export interface Referrers extends TypeSpec {
   readonly fields: readonly FieldSpec[];
 }
 
@@ -20,6 +20,7 @@ const ofKinds = (kinds: readonly string[], path: string): FieldSpec[] => kinds.m
 const annotationsOf = (kind: string, keys: readonly string[]): FieldSpec[] =>
   keys.map((key) => ({ kind, path: `metadata/annotations/${key.replaceAll('/', '\\/')}` }));
 
+const RBAC = 'rbac.authorization.k8s.io';
 const WEBHOOKS = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
 const SCALABLE = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
@@ -32,6 +33,7 @@ const REFERENCES: readonly Referrers[] = [
   ...SCALABLE.map((kind) => ({ kind, fields: [{ kind: 'HorizontalPodAutoscaler', path: 'spec/scaleTargetRef/name' }] })),
   {
     kind: 'ConfigMap',
+    version: 'v1',
     fields: [
       ...inPods(
         [
@@ -48,6 +50,7 @@ const REFERENCES: readonly Referrers[] = [
   },
   {
     kind: 'Secret',
+    version: 'v1',
     fields: [
       ...inPods(
         [
@@ -76,6 +79,7 @@ const REFERENCES: readonly Referrers[] = [
   },
   {
     kind: 'Service',
+    version: 'v1',
     fields: [
       { kind: 'StatefulSet', group: 'apps', path: 'spec/serviceName' },
       ...[
@@ -88,15 +92,17 @@ const REFERENCES: readonly Referrers[] = [
       ...ofKinds(WEBHOOKS, 'webhooks/clientConfig/service'),
     ],
   },
-  { kind: 'Role', fields: [{ kind: 'RoleBinding', path: 'roleRef/name' }] },
-  { kind: 'ClusterRole', fields: ofKinds(['RoleBinding', 'ClusterRoleBinding'], 'roleRef/name') },
+  { kind: 'Role', group: RBAC, fields: [{ kind: 'RoleBinding', path: 'roleRef/name' }] },
+  { kind: 'ClusterRole', group: RBAC, fields: ofKinds(['RoleBinding', 'ClusterRoleBinding'], 'roleRef/name') },
   {
     kind: 'ServiceAccount',
+    version: 'v1',
     fields: [...ofKinds(['RoleBinding', 'ClusterRoleBinding'], 'subjects'), ...inPods(['serviceAccountName'], WITH_OTHERS)],
   },
-  { kind: 'PersistentVolumeClaim', fields: inPods(['volumes/persistentVolumeClaim/claimName'], WITH_OTHERS) },
+  { kind: 'PersistentVolumeClaim', version: 'v1', fields: inPods(['volumes/persistentVolumeClaim/claimName'], WITH_OTHERS) },
   {
     kind: 'PersistentVolume',
+    version: 'v1',
     fields: [
       { kind: 'PersistentVolumeClaim', path: 'spec/volumeName' },
       { kind: 'ClusterRole', path: 'rules/resourceNames' },
@@ -104,13 +110,19 @@ const REFERENCES: readonly Referrers[] = [
   },
   {
     kind: 'StorageClass',
+    group: 'storage.k8s.io',
+    version: 'v1',
     fields: [
       ...ofKinds(['PersistentVolume', 'PersistentVolumeClaim'], 'spec/storageClassName'),
       { kind: 'StatefulSet', path: 'spec/volumeClaimTemplates/spec/storageClassName' },
     ],
   },
-  { kind: 'PriorityClass', fields: inPods(['priorityClassName'], WITH_OTHERS) },
-  { kind: 'ValidatingAdmissionPolicy', fields: [{ kind: 'ValidatingAdmissionPolicyBinding', path: 'spec/policyName' }] },
+  { kind: 'PriorityClass', group: 'scheduling.k8s.io', version: 'v1', fields: inPods(['priorityClassName'], WITH_OTHERS) },
+  {
+    kind: 'ValidatingAdmissionPolicy',
+    group: 'admissionregistration.k8s.io',
+    fields: [{ kind: 'ValidatingAdmissionPolicyBinding', path: 'spec/policyName' }],
+  },
 ];
 
 /** Returns a field's value with today's names. The field holds a name, a map with a name and a namespace, or a list of either. */
@@ -119,22 +131,41 @@ function renamed(value: unknown, find: (name: string, namespace?: string) => Res
   if (typeof value === 'string') return find(value)?.object.metadata.name ?? value;
   if (!isObject(value)) return value;
   if (value['name'] === undefined) throw new CommandError("path config error; no 'name' field in node");
-  const stated = typeof value['namespace'] === 'string' ? value['namespace'] : undefined;
+  const stated = value['namespace'] === undefined ? undefined : String(value['namespace']);
   const metadata = find(String(value['name']), stated)?.object.metadata;
   return { ...value, ...(metadata && { name: metadata.name }), ...(metadata?.namespace && { namespace: metadata.namespace }) };
+}
+
+/** One service account among a RoleBinding's subjects opens its namespace to all of them. Throws CommandError if that isn't a string. */
+function namespacesOfAccounts(binding: Resource, subjects: unknown): Set<string> {
+  const namespaces = new Set<string>();
+  if (binding.object['kind'] !== 'RoleBinding' || !Array.isArray(subjects)) return namespaces;
+  for (const { kind, namespace } of subjects.filter(isObject)) {
+    if (kind !== 'ServiceAccount' || namespace === undefined) continue;
+    if (typeof namespace !== 'string')
+      throw new CommandError(`Invalid Input: namespace is blank for resource "${identityText(identityOf(binding))}"`);
+    namespaces.add(namespace);
+  }
+  return namespaces;
+}
+
+/** A Role and a ClusterRole can share a name. A `roleRef` tells them apart only if it has both a group and a kind. */
+function typeOfRole({ apiGroup, kind }: JsonObject): TypeSpec {
+  if (apiGroup === undefined || kind === undefined) return {};
+  return { group: String(apiGroup), kind: String(kind) };
 }
 
 /** Updates every reference. Throws CommandError if a name matches several resources. */
 export function fixReferences(resources: readonly Resource[], further: readonly Referrers[]): void {
   const formerNames = new FormerNames(resources);
   for (const referrer of resources) {
-    for (const { kind, fields } of [...REFERENCES, ...further]) {
-      const find = (name: string, namespace?: string): Resource | undefined => formerNames.find({ referrer, kind, name, namespace });
-      for (const { path } of fields.filter((field) => isSpecFor(field, referrer.object)))
-        changeField(referrer.object, partsOf(path), false, (value, holder) =>
-          // A Role and a ClusterRole can share a name, so the reference's kind must match too.
-          path === 'roleRef/name' && holder['kind'] !== kind ? undefined : renamed(value, find),
-        );
+    for (const type of [...REFERENCES, ...further]) {
+      for (const { path } of type.fields.filter((field) => isSpecFor(field, referrer.object)))
+        changeField(referrer.object, partsOf(path), false, (value, holder) => {
+          const types = path === 'roleRef/name' ? [type, typeOfRole(holder)] : [type];
+          const furtherNamespaces = namespacesOfAccounts(referrer, value);
+          return renamed(value, (name, namespace) => formerNames.find({ referrer, types, name, namespace, furtherNamespaces }));
+        });
     }
   }
 }
