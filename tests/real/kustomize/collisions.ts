@@ -44,7 +44,7 @@ function subject(dice: Dice): Fields {
 
 const binding = (dice: Dice, roles: readonly string[]): Fields => ({
   apiVersion: `${RBAC}/v1`,
-  roleRef: { apiGroup: RBAC, kind: dice.pick(roles), name: someName(dice) },
+  roleRef: { apiGroup: dice.chance(0.93) ? RBAC : dice.pick([undefined, '', 'example.com']), kind: dice.pick(roles), name: someName(dice) },
   subjects: dice.some(1, 3, () => subject(dice)),
 });
 
@@ -86,6 +86,8 @@ const BODIES: Record<string, (dice: Dice) => Fields> = {
 };
 
 const CLUSTER_SCOPED = /^(Cluster.*|Namespace|PersistentVolume|StorageClass|APIService|.*Configuration)$/;
+/** Custom resources share these kinds' names. */
+const LOOK_ALIKES = /Role|^(Service|ServiceAccount|Secret)$/;
 
 /** Most names of referrers are unique, because a duplicate ends the build early. */
 function someObject({ dice, kinds, size }: Tree, at: number): Manifest {
@@ -93,7 +95,8 @@ function someObject({ dice, kinds, size }: Tree, at: number): Manifest {
   const metadata = placed(dice, CLUSTER_SCOPED.test(kind) ? 0.05 : 0.45);
   const isReferrer = /Binding|Pod|Ingress|Webhook|APIService/.test(kind);
   const name = isReferrer && dice.chance(0.9) ? `user-${size}-${at}` : metadata.name;
-  return { apiVersion: 'v1', kind, metadata: { ...metadata, name }, ...BODIES[kind]?.(dice) };
+  const lookAlike = maybe(dice, LOOK_ALIKES.test(kind) ? 0.03 : 0, { apiVersion: dice.pick(['example.com/v1', 'example.com/v2']) });
+  return { apiVersion: 'v1', kind, metadata: { ...metadata, name }, ...BODIES[kind]?.(dice), ...lookAlike };
 }
 
 function generators({ dice, kinds, size }: Tree, kind: string, hasBases: boolean): Fields[] | undefined {
@@ -102,7 +105,7 @@ function generators({ dice, kinds, size }: Tree, kind: string, hasBases: boolean
   return [{ ...placed(dice, 0.25), literals: [`key=${size % 2}`], behavior, options: maybe(dice, 0.15, { disableNameSuffixHash: true }) }];
 }
 
-/** A patch that renames, moves, deletes or only annotates the objects of a kind. */
+/** A patch that changes the name, namespace or kind of some objects, deletes them, or only annotates them. */
 function somePatch({ dice, kinds }: Tree): Fields {
   const kind = dice.pick(kinds);
   const target = { kind, name: maybe(dice, 0.6, someName(dice)) };
@@ -113,6 +116,7 @@ function somePatch({ dice, kinds }: Tree): Fields {
     { target, patch: add('/metadata/namespace', someNamespace(dice)) },
     { target, patch: add('/metadata/annotations', { note: 'patched' }) },
     { target, patch: merge({}), options: { allowNameChange: dice.chance(0.7) } },
+    { target, patch: merge({ kind: dice.pick(kinds) }), options: { allowNameChange: dice.chance(0.5), allowKindChange: true } },
     { target, patch: merge({ $patch: 'delete' }) },
   ]);
 }

@@ -11,11 +11,12 @@ import { createWorkbench } from '../../unit/os/shell/workbench.ts';
 import type { Report } from '../report.ts';
 import { findProgram } from '../sandbox.ts';
 import { HOME } from '../shell/case.ts';
+import { generateCollisions } from './collisions.ts';
 import { fieldsOf } from './draft.ts';
 import { generateKustomizations, type KustomizeCase } from './generate.ts';
 
 const RECORDING = 'tests/real/recorded/kustomize.json.br';
-const SAMPLE_SIZE = 120;
+const SAMPLE_SIZE = 240;
 const ALIKE_SHARE_MIN = 0.99;
 const SHOWN_FIELDS_MAX = 4;
 const SHOWN_LENGTH_MAX = 400;
@@ -98,8 +99,14 @@ async function differencesOf(cases: readonly KustomizeCase[], real: readonly Out
   return differences.sort((a, b) => a.length - b.length);
 }
 
+/** Half of the trees use any of kustomize's features, and half are full of colliding names. */
+function generateTrees(seed: string, count: number): KustomizeCase[] {
+  const collisions = Math.floor(count / 2);
+  return [...generateKustomizations(seed, count - collisions), ...generateCollisions(seed, collisions)];
+}
+
 export async function reportKustomize(seed: string, count: number, show: number): Promise<Report> {
-  const cases = generateKustomizations(seed, count);
+  const cases = generateTrees(seed, count);
   const real = cases.map(buildOnReal);
   const differences = await differencesOf(cases, real);
   const alike = count - differences.length;
@@ -116,14 +123,14 @@ export async function reportKustomize(seed: string, count: number, show: number)
 const digestOf = (cases: readonly KustomizeCase[]): string => createHash('sha256').update(JSON.stringify(cases)).digest('hex');
 
 export function recordKustomize(): void {
-  const cases = generateKustomizations('sample', SAMPLE_SIZE);
+  const cases = generateTrees('sample', SAMPLE_SIZE);
   const recording: Recording = { digest: digestOf(cases), outcomes: cases.map(buildOnReal) };
   writeFileSync(RECORDING, brotliCompressSync(JSON.stringify(recording)));
 }
 
 /** Returns the lab's differences from the recording. */
 export function replayKustomize(): Promise<string[]> {
-  const cases = generateKustomizations('sample', SAMPLE_SIZE);
+  const cases = generateTrees('sample', SAMPLE_SIZE);
   const { digest, outcomes } = JSON.parse(brotliDecompressSync(readFileSync(RECORDING)).toString()) as Recording;
   if (digest !== digestOf(cases)) throw new Error('The generator has changed. Run: npm run test:real -- --record --only kustomize');
   return differencesOf(cases, outcomes);

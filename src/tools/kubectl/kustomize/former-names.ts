@@ -8,8 +8,9 @@ export interface Reference {
   /** The resource must fit each of these. */
   readonly types: readonly TypeSpec[];
   readonly name: string;
-  /** Only a binding's subject and a webhook's Service can state one. */
-  readonly namespace: string | undefined;
+  /** Whether it's a map that can state a namespace, as a binding's subject and a webhook's Service are. */
+  readonly isMap: boolean;
+  readonly namespace?: string | undefined;
   /** Where to look besides the referrer's own namespace. `default` doesn't include the resources that have no namespace. */
   readonly furtherNamespaces: ReadonlySet<string>;
 }
@@ -67,7 +68,9 @@ export class FormerNames {
     const [first, ...rivals] = matches.filter((_, at) => kinships[at] === closest);
     if (!first || rivals.length === 0) return first;
     if (closest !== KINSHIP.shared) return undefined;
-    if (rivals.every(({ object }) => object.metadata.name === first.object.metadata.name)) return first;
+    const fields = reference.isMap ? (['name', 'namespace'] as const) : (['name'] as const);
+    const isInterchangeable = (rival: Resource): boolean => fields.every((field) => identityOf(rival)[field] === identityOf(first)[field]);
+    if (rivals.every(isInterchangeable)) return first;
     const names = [first, ...rivals].map((each) => identityText(identityOf(each)));
     throw new CommandError(`found multiple possible referrals: ${names.join(', ')}`);
   }

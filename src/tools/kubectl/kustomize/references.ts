@@ -3,7 +3,7 @@ import type { JsonObject } from '#apimachinery';
 import { isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { changeField, isSpecFor, partsOf, type FieldSpec, type TypeSpec } from './field-path.ts';
-import { FormerNames } from './former-names.ts';
+import { FormerNames, type Reference } from './former-names.ts';
 import { podSpecPaths } from './pod-templates.ts';
 import { identityOf, identityText, type Resource } from './resource.ts';
 
@@ -21,6 +21,8 @@ const annotationsOf = (kind: string, keys: readonly string[]): FieldSpec[] =>
   keys.map((key) => ({ kind, path: `metadata/annotations/${key.replaceAll('/', '\\/')}` }));
 
 const RBAC = 'rbac.authorization.k8s.io';
+const inBindings = (path: string): FieldSpec[] => ['RoleBinding', 'ClusterRoleBinding'].map((kind) => ({ kind, group: RBAC, path }));
+
 const WEBHOOKS = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
 const SCALABLE = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
@@ -92,12 +94,12 @@ const REFERENCES: readonly Referrers[] = [
       ...ofKinds(WEBHOOKS, 'webhooks/clientConfig/service'),
     ],
   },
-  { kind: 'Role', group: RBAC, fields: [{ kind: 'RoleBinding', path: 'roleRef/name' }] },
-  { kind: 'ClusterRole', group: RBAC, fields: ofKinds(['RoleBinding', 'ClusterRoleBinding'], 'roleRef/name') },
+  { kind: 'Role', group: RBAC, fields: [{ kind: 'RoleBinding', group: RBAC, path: 'roleRef/name' }] },
+  { kind: 'ClusterRole', group: RBAC, fields: inBindings('roleRef/name') },
   {
     kind: 'ServiceAccount',
     version: 'v1',
-    fields: [...ofKinds(['RoleBinding', 'ClusterRoleBinding'], 'subjects'), ...inPods(['serviceAccountName'], WITH_OTHERS)],
+    fields: [...inBindings('subjects'), ...inPods(['serviceAccountName'], WITH_OTHERS)],
   },
   { kind: 'PersistentVolumeClaim', version: 'v1', fields: inPods(['volumes/persistentVolumeClaim/claimName'], WITH_OTHERS) },
   {
@@ -126,13 +128,13 @@ const REFERENCES: readonly Referrers[] = [
 ];
 
 /** Returns a field's value with today's names. The field holds a name, a map with a name and a namespace, or a list of either. */
-function renamed(value: unknown, find: (name: string, namespace?: string) => Resource | undefined): unknown {
+function renamed(value: unknown, find: (written: Pick<Reference, 'name' | 'isMap' | 'namespace'>) => Resource | undefined): unknown {
   if (Array.isArray(value)) return value.map((item) => renamed(item, find));
-  if (typeof value === 'string') return find(value)?.object.metadata.name ?? value;
+  if (typeof value === 'string') return find({ name: value, isMap: false })?.object.metadata.name ?? value;
   if (!isObject(value)) return value;
   if (value['name'] === undefined) throw new CommandError("path config error; no 'name' field in node");
   const stated = value['namespace'] === undefined ? undefined : String(value['namespace']);
-  const metadata = find(String(value['name']), stated)?.object.metadata;
+  const metadata = find({ name: String(value['name']), isMap: true, namespace: stated })?.object.metadata;
   return { ...value, ...(metadata && { name: metadata.name }), ...(metadata?.namespace && { namespace: metadata.namespace }) };
 }
 
@@ -164,7 +166,7 @@ export function fixReferences(resources: readonly Resource[], further: readonly 
         changeField(referrer.object, partsOf(path), false, (value, holder) => {
           const types = path === 'roleRef/name' ? [type, typeOfRole(holder)] : [type];
           const furtherNamespaces = namespacesOfAccounts(referrer, value);
-          return renamed(value, (name, namespace) => formerNames.find({ referrer, types, name, namespace, furtherNamespaces }));
+          return renamed(value, (written) => formerNames.find({ referrer, types, furtherNamespaces, ...written }));
         });
     }
   }
