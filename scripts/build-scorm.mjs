@@ -17,12 +17,16 @@ function idsIn(list, kind, known) {
   return ids;
 }
 
-async function assignmentOf({ lessonOf }, { lesson, lessons, tasks }, known) {
+async function assignmentOf({ lessonOf }, { lesson, lessons, tasks, title: typed = '' }, known) {
   if (lesson !== undefined) throw new Error('Use either --lesson, or --lessons and --tasks.');
-  const assignment = { lessons: idsIn(lessons, 'lesson', known.lessons), tasks: idsIn(tasks, 'task', known.tasks) };
+  const { cleanTitle, packageNames, TITLE_LENGTH_MAX } = await loadModule('src/course/index.ts');
+  if (typed.length > TITLE_LENGTH_MAX) throw new Error(`A title can have at most ${TITLE_LENGTH_MAX} characters.`);
+  const title = cleanTitle(typed);
+  const assignment = { lessons: idsIn(lessons, 'lesson', known.lessons), tasks: idsIn(tasks, 'task', known.tasks), title };
   if (assignment.lessons.length + assignment.tasks.length === 0) throw new Error('An assignment needs at least one lesson or task.');
   const steps = await Promise.all(assignment.lessons.map(async (id) => [id, (await lessonOf(id)).steps.length]));
-  return { name: 'tabernetes-assignment', title: 'Tabernetes', steps: Object.fromEntries(steps), assignment };
+  const { identifier, fileStem } = packageNames(title);
+  return { name: identifier, fileStem, title: title ?? 'Tabernetes', steps: Object.fromEntries(steps), assignment };
 }
 
 /** What a package teaches: its name and title, the lesson it opens, the steps of each lesson that counts, and files it adds. */
@@ -40,17 +44,18 @@ async function contentOf(library, asked, language) {
   return one(lesson);
 }
 
-const options = { lesson: 'ID|FILE.md', lessons: 'ID,ID', tasks: 'ID,ID', lang: languages.join('|') };
+const options = { lesson: 'ID|FILE.md', lessons: 'ID,ID', tasks: 'ID,ID', title: 'TEXT', lang: languages.join('|') };
 
 await pack('build:scorm', options, async ({ lang: language, out, site, ...asked }) => {
   if (language !== undefined && !languages.includes(language)) throw new Error(`The lab does not speak "${language}".`);
   const library = await loadModule('src/lessons/index.ts');
   const known = await builtInIds(library);
   const isAssignment = asked.lessons !== undefined || asked.tasks !== undefined;
+  if (asked.title !== undefined && !isAssignment) throw new Error('--title is for an assignment. Add --lessons or --tasks.');
   const content = await (isAssignment ? assignmentOf(library, asked, known) : contentOf(library, asked.lesson, language));
-  const { name: taught, title, added, ...described } = content;
+  const { name: taught, fileStem = taught, title, added, ...described } = content;
   const name = language ? `${taught}-${language}` : taught;
   const script = await plainScript('scripts/scorm/launch.mjs');
   for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known }, script))
-    writeZip(join(out, file), files);
+    writeZip(join(out, fileStem + file.slice(taught.length)), files);
 });

@@ -1,7 +1,11 @@
 /** Describes a SCORM package. The build and the teacher's dialog write this description, and the launch page reads it. */
 import type { FlatTexts } from '#texts/overlay.ts';
 
-export type Assignment = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
+export interface Assignment {
+  readonly lessons: readonly string[];
+  readonly tasks: readonly string[];
+  readonly title?: string | undefined;
+}
 
 export type ScormVersion = '1.2' | '2004';
 

@@ -11,6 +11,7 @@ export const address: Catalogue['address'] = {
     hostNames: 'eine Liste freier Hostnamen (Kleinbuchstaben, Ziffern und Bindestriche)',
     names: 'eine Liste von Namen',
     lines: (most) => `Text in base64url mit höchstens ${most} Zeichen`,
+    title: (most) => `ein Titel mit höchstens ${most} Zeichen`,
     clusterName: 'ein Name aus höchstens 63 Kleinbuchstaben, Ziffern und Bindestrichen',
   },
   instead: {

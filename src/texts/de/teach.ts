@@ -47,6 +47,9 @@ export const teach: Catalogue['teach'] = {
   assign: {
     title: 'Arbeitsauftrag erstellen',
     lead: 'Wähle Lektionen und Aufgaben. Deine Lernenden sehen diese Auswahl mit ihrem Fortschritt oben unter „Lernen“.',
+    name: 'Titel (optional)',
+    scoring:
+      'In einem SCORM-Paket gibt es bei Lektionen Punkte fürs Durcharbeiten, und falsche Vorhersagen kosten nichts. Aufgaben zählen mit ihren Punkten.',
     lessons: 'Lektionen',
     tasks: 'Aufgaben',
     own: 'Eigene Dateien',

@@ -12,6 +12,7 @@ export const english = {
     hostNames: 'a list of unused host names (lowercase letters, digits and hyphens)',
     names: 'a list of names',
     lines: (most: number) => `base64url text of up to ${most} characters`,
+    title: (most: number) => `a title of up to ${most} characters`,
     clusterName: 'a name of up to 63 lowercase letters, digits and hyphens',
   },
   instead: {

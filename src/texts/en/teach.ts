@@ -47,6 +47,8 @@ export const english = {
   assign: {
     title: 'Create an assignment',
     lead: 'Choose lessons and tasks. Your students see this set at the top of Learn, with their progress.',
+    name: 'Title (optional)',
+    scoring: 'In a SCORM package, lessons score for completion, and wrong predictions cost nothing. Tasks score by their points.',
     lessons: 'Lessons',
     tasks: 'Tasks',
     own: 'Your own files',

@@ -7,7 +7,7 @@ import { MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '#texts/en/address.ts';
 import { languagesOf } from '#texts/languages.ts';
-import type { Assignment } from '#course';
+import { cleanTitle, TITLE_LENGTH_MAX, type Assignment } from '#course';
 import { hasBuiltInContent } from './offered.ts';
 import { defaultCluster, pageCourse } from './page-course.ts';
 
@@ -233,11 +233,25 @@ function readCluster(read: Reader): string {
   return defaultCluster();
 }
 
+function readAssignment(read: Reader): Assignment | undefined {
+  const lessons = [...new Set(read.list('lessons'))];
+  const tasks = [...new Set(read.list('tasks'))];
+  if (lessons.length + tasks.length === 0) return undefined;
+  const text = read.text('title') ?? '';
+  if (text.length <= TITLE_LENGTH_MAX) return { lessons, tasks, title: cleanTitle(text) };
+  read.refuse(
+    'title',
+    text,
+    ({ title }) => title(TITLE_LENGTH_MAX),
+    ({ nothing }) => nothing,
+  );
+  return { lessons, tasks };
+}
+
 /** Parses a query string, with or without its question mark. Never throws. */
 export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
-  const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
-  const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
+  const assignment = readAssignment(read);
   // Ignore `dock` and `embed` with an assignment, because their layouts have no Learn page to show it on.
   const dock = read.flag('dock') && !assignment;
   const embed = (read.flag('embed') && !assignment) || dock;

@@ -44,8 +44,12 @@ export function launch(described: ScormPackage): void {
   const query = new URLSearchParams({ ephemeral: '1' });
   if (described.language) query.set('lang', language);
   if (lesson) query.set('lesson', lesson);
-  for (const [name, ids] of Object.entries({ ...(described.isCourse ? undefined : described.assignment) }))
-    if (ids.length > 0) query.set(name, ids.join(','));
+  if (described.assignment && !described.isCourse) {
+    const { lessons, tasks, title } = described.assignment;
+    if (lessons.length > 0) query.set('lessons', lessons.join(','));
+    if (tasks.length > 0) query.set('tasks', tasks.join(','));
+    if (title) query.set('title', title);
+  }
   frame.src = `index.html?${query}${lesson ? '' : '#learn'}`;
   frame.name = frameNameFor(frame.src);
   document.body.append(line, frame);

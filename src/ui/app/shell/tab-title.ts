@@ -15,7 +15,7 @@ function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Rout
     : `${mapTexts().scenes[scene.show]} ${(scene.show === 'node' || scene.show === 'service' ? scene[scene.show] : '') ?? ''}`.trim();
 }
 
-export function tabTitle({ router, learning, panels }: Views): string {
+export function tabTitle({ router, learning, panels, parameters }: Views): string {
   const { views } = frameTexts();
   const open = showsNoCluster(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
   const panel = panels.find(({ name }) => name === router.panel);
@@ -23,5 +23,6 @@ export function tabTitle({ router, learning, panels }: Views): string {
     router.front && router.front !== 'view'
       ? [views[router.front]]
       : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
-  return [learning.isExam ? views.exam : open, ...screen, pageCourse()?.title ?? 'Tabernetes'].filter(Boolean).join(' · ');
+  const assigned = parameters.assignment?.title;
+  return [learning.isExam ? views.exam : open, ...screen, assigned, pageCourse()?.title ?? 'Tabernetes'].filter(Boolean).join(' · ');
 }

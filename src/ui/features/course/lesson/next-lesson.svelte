@@ -75,7 +75,8 @@
 
   function assignmentOffer(): Offer | undefined {
     if (!parameters.assignment) return undefined;
-    const { title, back } = learnTexts().assignment;
+    const { title: untitled, back } = learnTexts().assignment;
+    const title = parameters.assignment.title ?? untitled;
     return { does: 'assignment', lead: texts.upNext, title, button: back, open: () => router.go('learn') };
   }
 

@@ -4,7 +4,7 @@
   import { learnTexts } from '#texts/en/learn.ts';
   import { teachTexts } from '#texts/en/teach.ts';
   import { reasonOf } from '#texts/reason-of.ts';
-  import type { ScormVersion } from '#course';
+  import { cleanTitle, packageNames, TITLE_LENGTH_MAX, type ScormVersion } from '#course';
   import NotLoaded from '../../../components/not-loaded.svelte';
   import Dialog from '../../../components/dialog.svelte';
   import ErrorBoundary from '../../../components/error-boundary.svelte';
@@ -33,6 +33,8 @@
   const packing = new Task();
   let lessons = $state.raw<readonly string[]>([]);
   let tasks = $state.raw<readonly string[]>([]);
+  let typedTitle = $state(parameters.assignment?.title ?? '');
+  const assignment = $derived({ lessons, tasks, title: cleanTitle(typedTitle) });
 
   /** Loads the form with the URL's assignment, minus unknown IDs. A teacher's own file stays listed even if it can't be read now. */
   async function load() {
@@ -53,8 +55,8 @@
   }
 
   async function savePackage(version: ScormVersion): Promise<() => string> {
-    const chosen = { lessons, tasks };
-    const file = `tabernetes-assignment-scorm-${version}.zip`;
+    const chosen = assignment;
+    const file = `${packageNames(chosen.title).fileStem}-scorm-${version}.zip`;
     try {
       const [{ makePackage }, { packageAssignment }] = await Promise.all([import('./make-package.ts'), import('./packaged-assignment.ts')]);
       const { files, ...described } = await packageAssignment(course, chosen);
@@ -68,7 +70,8 @@
 </script>
 
 <Dialog heading={texts.title} size="full" onClose={onclose}>
-  <p class="soft">{texts.lead}</p>
+  <p class="soft">{texts.lead} {texts.scoring}</p>
+  <label class="flex-row">{texts.name}<input class="control" dir="auto" maxlength={TITLE_LENGTH_MAX} bind:value={typedTitle} /></label>
   {#await loading then [lessonHeads, taskHeads]}
     <ErrorBoundary>
       {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
@@ -98,7 +101,7 @@
         >
       </p>
       {#if chosen.length > 0}
-        <CopyField label={texts.link} text={assignmentLink(location.href, { lessons, tasks })} />
+        <CopyField label={texts.link} text={assignmentLink(location.href, assignment)} />
         <div class="controls">
           {#each isSite ? (['1.2', '2004'] as const) : [] as version (version)}
             <Button
@@ -117,6 +120,14 @@
 </Dialog>
 
 <style>
+  label {
+    gap: var(--s2);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    max-width: 480px;
+  }
   .lists {
     flex: 1;
     display: grid;

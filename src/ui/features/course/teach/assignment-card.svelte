@@ -27,6 +27,8 @@
   const entries = untrack(() => entriesOf(assignment).filter(({ kind }) => !only || kind === only));
   const view = new AssignmentView(getViews(), entries);
   const texts = $derived(teachTexts().assignment);
+  const courseTitle = $derived(pageCourse()?.title ?? learnTexts().course.title);
+  const heading = $derived(assignment ? (assignment.title ?? learnTexts().assignment.title) : courseTitle);
   const { items } = $derived(view);
   const left = $derived(items.filter((item) => !view.isDone(item)));
   const hasBegun = $derived(items.some(({ kind, id }) => view.progress[`${kind}s`].has(id)));
@@ -46,7 +48,7 @@
   <section class="home-card" aria-labelledby={id} data-assignment>
     <header class="wrapping-row">
       <div>
-        <h2 {id} class="breakable">{assignment ? learnTexts().assignment.title : (pageCourse()?.title ?? learnTexts().course.title)}</h2>
+        <h2 {id} class="breakable">{heading}</h2>
         <p class="soft">
           {texts.standing(items.length - left.length, items.length)}
           {items.some(({ kind }) => kind === 'task') ? texts.taskRule : ''}

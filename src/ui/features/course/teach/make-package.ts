@@ -1,7 +1,7 @@
 /** Makes a SCORM package in the page, from the site's own files and the kit that `scripts/scorm/kit.mjs` adds to a build. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import { download } from '#loader';
-import type { ScormPackage } from '#course';
+import { packageNames, UNTITLED_PACKAGE, type ScormPackage } from '#course';
 import { readCourseTexts } from '#texts/languages.ts';
 import { pageCourse } from '../../../state/page-course.ts';
 
@@ -15,6 +15,16 @@ interface Kit {
 const urlOf = (name: string): string => name.split('/').map(encodeURIComponent).join('/');
 const fetchFile = (name: string): Promise<Response> => download(urlOf(name));
 
+const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+
+/** Gives one of the kit's documents, which are those of an untitled assignment, a title and the identifier that goes with it. */
+function withTitle(untitled: string, title: string | undefined): string {
+  if (title === undefined) return untitled;
+  return untitled
+    .replace(`identifier="${UNTITLED_PACKAGE}"`, `identifier="${packageNames(title).identifier}"`)
+    .replace(/<title>[^<]*/g, () => `<title>${escaped(title)}`);
+}
+
 async function launchTexts(language: string | undefined): Promise<ScormPackage['texts']> {
   const course = pageCourse();
   if (!course || course.language !== language) return undefined;
@@ -24,15 +34,13 @@ async function launchTexts(language: string | undefined): Promise<ScormPackage['
 /** Resolves to the parts of the zip file. Each file is compressed as it arrives, so the page stays responsive. */
 export async function makePackage(described: ScormPackage, added: ReadonlyMap<string, Blob>): Promise<Uint8Array<ArrayBuffer>[]> {
   const kit = (await (await fetchFile('scorm-kit.json')).json()) as Kit;
-  const attribute = JSON.stringify({ ...described, texts: await launchTexts(described.language) }).replace(
-    /[&<>"]/g,
-    (character) => `&#${character.charCodeAt(0)};`,
-  );
+  const attribute = escaped(JSON.stringify({ ...described, texts: await launchTexts(described.language) }));
+  const title = described.assignment?.title;
   const listed = [...added.keys()].map((name) => `<file href="${urlOf(name)}"/>`).join('');
   const texts = {
-    'imsmanifest.xml': kit.manifests[described.version].replace('</resource>', (end) => listed + end),
+    'imsmanifest.xml': withTitle(kit.manifests[described.version], title).replace('</resource>', (end) => listed + end),
     ...kit.texts,
-    'scorm.html': kit.texts['scorm.html']!.replace('data-package="null"', () => `data-package="${attribute}"`),
+    'scorm.html': withTitle(kit.texts['scorm.html']!, title).replace('data-package="null"', () => `data-package="${attribute}"`),
   };
   const parts: Uint8Array<ArrayBuffer>[] = [];
   const zip = new Zip((error, part) => {

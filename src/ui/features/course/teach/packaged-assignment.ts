@@ -21,7 +21,7 @@ export async function packageAssignment(
   course: Course,
   chosen: Assignment,
 ): Promise<Pick<ScormPackage, 'assignment' | 'steps' | 'known'> & { readonly files: ReadonlyMap<string, Blob> }> {
-  const assignment = { lessons: [] as string[], tasks: [] as string[] };
+  const assignment = { lessons: [] as string[], tasks: [] as string[], title: chosen.title };
   const steps: Record<string, number> = {};
   const files = new Map<string, Blob>();
   for (const { kind, path } of entriesOf(chosen)) {

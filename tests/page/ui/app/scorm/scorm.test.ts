@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import type { BrowserContext, Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { packageNames } from '#course';
 import { solutionText, taskOf } from '#lessons';
 import { serveFolder, type FileServer } from '../../../../../src/command/serve/static-server.mjs';
 import { recordIn, suspendDataOf } from '../../../../../src/ui/app/scorm/suspend-data.ts';
@@ -40,6 +41,8 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
       const resource = xml.querySelector(`resource[identifier=${xml.querySelector('item')?.getAttribute('identifierref')}]`);
       return {
         edition: xml.querySelector('parsererror, schemaversion')?.textContent,
+        identifier: xml.documentElement.getAttribute('identifier'),
+        titles: [...xml.querySelectorAll('title')].map((title) => title.textContent),
         href: resource?.getAttribute('href'),
         files: [...xml.querySelectorAll('file')].map((file) => file.getAttribute('href')),
       };
@@ -174,6 +177,8 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
       return names.sort().map((each) => [each, hash('sha1', readFileSync(join(folder, made, each)))]);
     };
     expect(contentOf('page')).toEqual(contentOf('command'));
+    for (const made of ['page', 'command'])
+      expect(await manifestOf(made)).toMatchObject({ identifier: 'tabernetes-assignment', titles: ['Tabernetes', 'Tabernetes'] });
     expect((await manifestOf('page')).files.sort()).toEqual((await manifestOf('command')).files.sort());
 
     const { progress } = recordIn(halfway['cmi.suspend_data']!, NO_IDS);
@@ -191,6 +196,38 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await leave();
     await launch('1.2', (await lms()).committed, 'page');
     await frame.getByText('1 of 2 done').waitFor();
+  });
+
+  test('of an assignment with a title has it as text, and its own names, from the page and from the command', async () => {
+    const title = 'Übung 1: <etcd> & "$&"';
+    const { identifier, fileStem } = packageNames(title);
+    const name = `${fileStem}-scorm-2004.zip`;
+    await expect(pack('scorm', folder, '--title', title)).rejects.toThrow('--title is for an assignment');
+    await pack('scorm', folder, '--tasks', TASK, '--title', title);
+    await unpack(join(folder, name), join(folder, 'titled-command'));
+    const site = await serveLab(undefined, undefined, refuseOfflineCopy);
+    try {
+      await page.goto(`${site.url}${SMALL}&ephemeral&tasks=${TASK}`);
+      await openSettings(page);
+      await page.getByText('For teachers').click();
+      await page.getByRole('button', { name: 'Create an assignment' }).click();
+      await page.getByText('lessons score for completion').waitFor();
+      await page.getByLabel('Title (optional)').fill(` ${title} `);
+      expect(new URL(await page.getByLabel('Link for your students').inputValue()).searchParams.get('title')).toBe(title);
+      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'SCORM 2004' }).click()]);
+      expect(download.suggestedFilename()).toBe(name);
+      await unpack(await download.path(), join(folder, 'titled-page'));
+      await page.goto(server.url);
+    } finally {
+      await site.close();
+    }
+    for (const made of ['titled-page', 'titled-command'])
+      expect(await manifestOf(made)).toMatchObject({ identifier, titles: [title, title] });
+    const launchPageOf = (made: string) => readFileSync(join(folder, made, 'scorm.html'), 'utf8');
+    expect(launchPageOf('titled-page')).toBe(launchPageOf('titled-command'));
+    await launch('2004', {}, 'titled-page');
+    await expect.poll(() => frame.locator('[data-assignment] h2').innerText()).toBe(title);
+    expect(await frame.title()).toBe(`Learn · ${title} · Tabernetes`);
   });
 
   test('without credit says that nothing counts, and names the student to the lab', async () => {
