@@ -1,6 +1,8 @@
 /** Words what a drill found in the current language, and adds what Why? says about the copy's objects. Pure. */
 import type { DrillFinding, WhyEvidence } from '#facts';
+import { inEnglish } from '#texts/active-language.svelte.ts';
 import { drillFindingTexts } from '#texts/en/drill-findings.ts';
+import { unescapeMarkup } from '#texts/markup.ts';
 import { diagnoseSubject } from './failures/diagnose.ts';
 import { namedCause, type Diagnosis, type Facts, type Kind } from './failures/diagnosis.ts';
 import { keyOf, type KubeObject, type PodObject } from './objects.ts';
@@ -42,4 +44,10 @@ export function wordFinding({ what, name = '', machine = '', detail = '', count 
   const withReasons = (text: Text): string => [word(text), ...new Set(reasons)].join(' ');
   if (!texts.cause || !texts.cure) return { summary: withReasons(texts.summary), cause: null, cure: null };
   return { summary: word(texts.summary), cause: withReasons(texts.cause), cure: word(texts.cure) };
+}
+
+/** Words a finding for the report that scripts and the command get: in English, and with the users' values unescaped. */
+export function reportedWords(finding: DrillFinding): FindingWords {
+  const { summary, cause, cure } = inEnglish(() => wordFinding(finding));
+  return { summary: unescapeMarkup(summary), cause: cause && unescapeMarkup(cause), cure: cure && unescapeMarkup(cure) };
 }

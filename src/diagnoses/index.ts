@@ -43,7 +43,7 @@ export {
   unhealthyText,
   type UnhealthyPart,
 } from './cluster-summary.ts';
-export { diagnoseEvidence, portKey, wordFinding, type FindingWords } from './drill-wording.ts';
+export { diagnoseEvidence, portKey, reportedWords, wordFinding, type FindingWords } from './drill-wording.ts';
 export { etcdMembers } from './etcd-members.ts';
 export {
   etcdReach,

@@ -3,6 +3,7 @@
  * chosen. This state is global, because a document has one language however many labs it holds.
  */
 /// <reference types="svelte" />
+import { escapingQuotedValues } from './markup.ts';
 import type { Overlay } from './overlay.ts';
 
 interface LoadedTexts {
@@ -49,7 +50,11 @@ export function inEnglish<T>(read: () => T): T {
 export const withCourseTexts: Overlay = (texts, region, english) => active?.current.overlay?.(texts, region, english) ?? texts;
 
 /** Returns a getter for one region's texts in the current language. Call the getter where the texts are shown, never at module level. */
-export const defineTexts =
-  <Texts>(region: string, english: Texts): (() => Texts) =>
-  () =>
-    withCourseTexts((active?.current.texts?.[region] as Texts | undefined) ?? english, region);
+export function defineTexts<Texts extends object>(region: string, english: Texts): () => Texts {
+  const escaping = new WeakMap<Texts, Texts>();
+  return () => {
+    const texts = withCourseTexts((active?.current.texts?.[region] as Texts | undefined) ?? english, region);
+    if (!escaping.has(texts)) escaping.set(texts, escapingQuotedValues(texts));
+    return escaping.get(texts)!;
+  };
+}

@@ -62,7 +62,7 @@ function probeFailure({ spec, events }: Subject, probe: string): string | undefi
   const port = String((httpGet ?? tcpSocket ?? grpc)?.port);
   const failure = events.findLast(({ reason, message }) => reason === 'Unhealthy' && message?.toLowerCase().startsWith(probe));
   if (!failure) return undefined;
-  if (exec) return texts.command((exec.command ?? []).join(' ').replaceAll('`', "'").trim());
+  if (exec) return texts.command((exec.command ?? []).join(' ').trim());
   const rules = [
     [/strconv\.Atoi/, texts.unknownPort(port)],
     [/connection refused/, texts.refused(port)],

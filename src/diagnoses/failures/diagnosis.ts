@@ -1,6 +1,7 @@
 /** Defines a diagnosis, and the facts that it's made from. Pure. */
 import type { MachineInfo } from '#facts';
 import type { decisions, management } from '#contracts';
+import { asCode } from '#texts/markup.ts';
 import type { EventObject, KubeObject, PodObject } from '../objects.ts';
 
 /** The kinds that diagnoses read, each with the API path of its list. */
@@ -85,12 +86,12 @@ export function diagnosisOf(text: string, kind: string, { metadata }: KubeObject
 
 /** Returns the cause, prefixed with the object's name unless it already includes it. */
 export const namedCause = ({ cause, subject: { name } }: Diagnosis): string =>
-  cause.includes(`\`${name}\``) ? cause : `\`${name}\`: ${cause}`;
+  cause.includes(asCode(name)) ? cause : `${asCode(name)}: ${cause}`;
 
 export const findNamed = <T extends KubeObject>(objects: readonly T[] | undefined, name: string, namespace?: string): T | undefined =>
   objects?.find(({ metadata }) => metadata.name === name && (!metadata.namespace || metadata.namespace === namespace));
 
-export const codeList = (names: readonly (string | number)[]): string => names.map((name) => `\`${name}\``).join(', ');
+export const codeList = (names: readonly (string | number)[]): string => names.map((name) => asCode(String(name))).join(', ');
 
 export function newestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
   const [first, second] = [a.creationTimestamp ?? '', b.creationTimestamp ?? ''];

@@ -2,8 +2,7 @@
 import { controllerOf } from '#apimachinery';
 import { compareResults, OK, worstOf, type DrillFinding, type DrillResult, type DrillTrial, type DrillWorkload } from '#lab';
 import { isPodTerminal } from '#rules';
-import { keyOf, wordFinding, type EventObject, type PodObject } from '#diagnoses';
-import { inEnglish } from '#texts/active-language.svelte.ts';
+import { keyOf, reportedWords, type EventObject, type PodObject } from '#diagnoses';
 import type { Scene } from './baseline.ts';
 import { explainTrial, healingWorkloads } from './causes.ts';
 import type { Copy } from './copy.ts';
@@ -104,7 +103,7 @@ export async function reportTrial(copy: Copy, observed: Observed, scene: Scene):
   const visitors = worstOf(scene.hasChosenTargets ? targets : [...targets, ...dnsOutage]);
   const selfHealing = worstOf([canary, ...healingWorkloads(observed).map(({ healing }) => healing)]);
   const podCreation = worstOf(observed.workloads.filter(({ refusingWebhook }) => refusingWebhook).map(({ own }) => own));
-  const words = inEnglish(() => wordFinding(finding));
+  const words = reportedWords(finding);
   const outcomes = [selfHealing, changes, ...targets, ...dnsOutage].map(({ outcome }) => outcome);
   const isOneMachineOff = trial.action === 'power-off' && trial.role !== 'zone';
   return {

@@ -1,7 +1,6 @@
 /** Gives each workload its verdict in a trial, and picks its worst one over all trials. Pure. */
 import { compareResults, worstOf, type DrillFinding, type DrillResult, type DrillWarning, type DrillWorkload } from '#lab';
-import { wordFinding } from '#diagnoses';
-import { inEnglish } from '#texts/active-language.svelte.ts';
+import { reportedWords } from '#diagnoses';
 import { explainBlocking } from './blocked-drains.ts';
 import { explainWorkload } from './causes.ts';
 import { staysShort } from './missing-pods.ts';
@@ -93,7 +92,7 @@ export function namedOutages({ named }: Subject, services: Readonly<Record<strin
 
 export function rowOf(subject: Subject, judged: Omit<Judged, 'explanation'>, finding: DrillFinding): DrillWorkload {
   const warnings = [...judged.warnings, ...subject.warnings].map((each): DrillWarning => ({ text: textOf(each), finding: each }));
-  const words = inEnglish(() => wordFinding(finding));
+  const words = reportedWords(finding);
   return { kind: subject.kind, name: `${subject.namespace}/${subject.name}`, ...judged, ...words, warnings, finding };
 }
 

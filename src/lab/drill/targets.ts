@@ -1,8 +1,7 @@
 /** Sends visitors to the targets in the first copy, and keeps those that work. */
 import { drillError, hasBeenServed, internalsOf, type DrillFinding, type DrillNote, type DrillStart, type Unmeasured } from '#lab';
 import { errorMessage } from '#stdlib';
-import { wordFinding, type PodObject } from '#diagnoses';
-import { inEnglish } from '#texts/active-language.svelte.ts';
+import { reportedWords, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { requireAnswer } from './reading.ts';
 import type { AvailabilityRecord } from './results.ts';
@@ -26,7 +25,7 @@ export interface Measured extends Pick<DrillStart, 'targets' | 'unmeasured' | 'n
   readonly peers: readonly Service[];
 }
 
-export const textOf = (finding: DrillFinding): string => inEnglish(() => wordFinding(finding).summary);
+export const textOf = (finding: DrillFinding): string => reportedWords(finding).summary;
 
 const isHealthy = ({ periods }: Visit): boolean => hasBeenServed(periods, HEALTHY_FOR_MS);
 const errorOf = ({ periods }: Visit): string => periods.findLast((period) => period.error)?.error ?? '';

@@ -41,9 +41,6 @@ export function announce(message: Message): void {
   waiting.push(message);
 }
 
-/** Returns a catalog text without its `code` and **bold** markup. */
-export const withoutMarkup = (text: string): string => text.replace(/`|\*\*/g, '');
-
 /** Returns a node's text without its controls, with a line for each block. It needs no layout, so it works in a tab that is covered. */
 export function spokenText(node: Node): string {
   if (node instanceof Text) return node.data.replaceAll('\n', ' ');

@@ -1,13 +1,15 @@
 <!-- Renders a catalog text with `code` and **bold** markup. It never interprets HTML. -->
 <script lang="ts">
+  import { splitMarkup, unescapeMarkup } from '#texts/markup.ts';
+
   const { text }: { text: string } = $props();
-  const parts = $derived(text.split(/(`[^`]+`|\*\*[^*]+\*\*)/));
+  const parts = $derived(splitMarkup(text));
 </script>
 
-{#each parts as part, at (at)}{#if at % 2 === 0}{part}{:else if part.startsWith('`')}<code
-      >{#each part.slice(1, -1).split(/( )/) as word, index (index)}{#if word.startsWith('-')}<span>{word}</span
+{#each parts as part, at (at)}{#if at % 2 === 0}{unescapeMarkup(part)}{:else if part.startsWith('`')}<code
+      >{#each unescapeMarkup(part.slice(1, -1)).split(/( )/) as word, index (index)}{#if word.startsWith('-')}<span>{word}</span
           >{:else}{word}{/if}{/each}</code
-    >{:else}<b>{part.slice(2, -2)}</b>{/if}{/each}
+    >{:else}<b>{unescapeMarkup(part.slice(2, -2))}</b>{/if}{/each}
 
 <style>
   /* Keep a flag from wrapping after its dashes. */

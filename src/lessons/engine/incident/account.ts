@@ -1,4 +1,5 @@
 /** Sums up an incident as its cause, effect, cure and recovery, and finds the periods in which each check held or failed. Pure. */
+import { escapeMarkup } from '#texts/markup.ts';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import type { Task } from '../file/task.ts';
 import type { IncidentEvent } from './events.ts';
@@ -70,7 +71,7 @@ function cureOf(changes: readonly IncidentEvent[], language: string): Milestone 
   const last = groups.at(-1);
   if (!last) return { kind: 'cure', text: summarySentence('unknownCure', [], language) };
   const names = [...new Set(last.flatMap(({ fact }) => fact[1] ?? []))];
-  const named = [...names.slice(0, NAMES_MAX), ...(names.length > NAMES_MAX ? ['…'] : [])].join('`, `');
+  const named = [...names.slice(0, NAMES_MAX).map(escapeMarkup), ...(names.length > NAMES_MAX ? ['…'] : [])].join('`, `');
   const { fact, wallMs } = last.at(-1)!;
   const caveat = groups.length > 1 && summarySentence('severalChanges', [String(groups.length)], language);
   return { kind: 'cure', text: sentenceOf(fact[0], [named], language), wallMs, ...(caveat && { caveat }) };

@@ -1,5 +1,6 @@
 /** Turns the recorded events of an incident into a timeline that is short enough to read. Pure. */
 import type { TimelineEntry } from '#lab';
+import { escapeMarkup } from '#texts/markup.ts';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import type { Task } from '../file/task.ts';
 import type { IncidentEvent } from './events.ts';
@@ -80,7 +81,7 @@ export function timelineOf(events: readonly IncidentEvent[], task: Task, nowMs: 
   return countRepeats(joinAt(byMachine, 0, ['exited', 'started', 'onMachine', 'created', 'deleted'])).map(({ name, values, ...times }) => {
     const goal = OF_GOALS.includes(name) ? task.checks.find(({ id }) => id === values[0]![0]) : undefined;
     const says = name === 'cause' ? task.incident?.summary : goal?.says;
-    const words = says ? [lineText(says, fill)] : values.map((all) => all.join('`, `'));
+    const words = says ? [lineText(says, fill)] : values.map((all) => all.map(escapeMarkup).join('`, `'));
     return { ...times, kind: kindOf(name), text: sentenceOf(name, words, language) };
   });
 }

@@ -5,6 +5,7 @@
 import type { Tasks, TimelineEntry } from '#lab';
 import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
 import { matchesVersion, neededVersion, withExplicitVersion } from '#spec';
+import { unescapeMarkup } from '#texts/markup.ts';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
@@ -268,7 +269,7 @@ export class Practice implements Tasks {
     if (!this.#present?.task.incident) throw new Error('no incident is open');
     const timeline = shownIncident(this.#present, this.host.language())?.entries;
     if (!timeline) throw new Error('the timeline names the cause, so it needs full points or a revealed solution');
-    return timeline;
+    return timeline.map((entry) => ({ ...entry, text: unescapeMarkup(entry.text) }));
   }
 
   /** Grades a stored attempt on a hidden cluster, so that the learner can't change it during grading. */

@@ -1,5 +1,6 @@
 /** Finds the components, pods and machines in a finding's sentences, so that they get the look that they have on the map. Pure. */
 import type { DrillTrial } from '#lab';
+import { withoutMarkup } from '#texts/markup.ts';
 import { kindOf, type ComponentKind } from '../../components/component-kinds.ts';
 
 /** German leaves these terms in English, apart from capitals and hyphens. */
@@ -25,7 +26,7 @@ export function machineKind({ role }: Pick<DrillTrial, 'role'>): ComponentKind {
 
 function kindOfPart(part: string, trial: Pick<DrillTrial, 'role' | 'finding'>): ComponentKind | undefined {
   if (!part.startsWith('`')) return TERMS.find(([term]) => term.test(part))?.[1];
-  const name = part.slice(1, -1);
+  const name = withoutMarkup(part);
   if (name === trial.finding.machine) return trial.role === 'zone' ? undefined : machineKind(trial);
   return name === trial.finding.name && trial.finding.lostPods ? 'pod' : kindOf(name);
 }
@@ -37,6 +38,6 @@ export function withChips(text: string, trial: Pick<DrillTrial, 'role' | 'findin
     const kind = at % 2 === 1 ? kindOfPart(part, trial) : undefined;
     if (!kind || seen.has(kind)) return { text: part };
     seen.add(kind);
-    return { text: part.replaceAll('`', ''), kind };
+    return { text: withoutMarkup(part), kind };
   });
 }

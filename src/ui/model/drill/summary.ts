@@ -2,6 +2,7 @@
 import type { DrillProgress, DrillTrial, Unmeasured } from '#lab';
 import { drillTexts } from '#texts/en/drill.ts';
 import { listed } from '#texts/listed.ts';
+import { asBold } from '#texts/markup.ts';
 import { secondsText, targetResults, trialTitle } from './rows.ts';
 
 const NAMES_MAX = 4;
@@ -13,7 +14,7 @@ export interface DrillState extends DrillProgress {
 
 /** Lists names in **bold**. */
 function boldList(plain: readonly string[]): string {
-  const names = plain.map((name) => `**${name}**`);
+  const names = plain.map(asBold);
   if (names.length <= NAMES_MAX) return listed(names);
   return listed([...names.slice(0, NAMES_MAX - 1), drillTexts().headline.more(names.length - NAMES_MAX + 1)]);
 }

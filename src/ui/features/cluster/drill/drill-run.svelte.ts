@@ -1,7 +1,8 @@
 /** The latest drill of a cluster. It outlives the view, so the drill keeps running while the learner works elsewhere. */
 import { DRILL_ACTIONS, type DrillAction, type DrillError, type DrillProgress, type DrillStart, type DrillTrial, type Lab } from '#lab';
+import { withoutMarkup } from '#texts/markup.ts';
 import type { DrillState } from '../../../model/drill/summary.ts';
-import { announce, withoutMarkup } from '../../../components/announce.ts';
+import { announce } from '../../../components/announce.ts';
 import { drillHeadline } from '../../../model/drill/summary.ts';
 import type { Views } from '../../../state/context.ts';
 import { hasNeutralHeadline, hidesCause } from '../../../state/neutral.ts';

@@ -1,6 +1,7 @@
 <!-- One trial, or several with equal results. It opens to show the finding. -->
 <script lang="ts">
   import { drillTexts } from '#texts/en/drill.ts';
+  import { asBold } from '#texts/markup.ts';
   import { wordFinding } from '#diagnoses';
   import Icon from '../../../components/icon.svelte';
   import KindIcon from '../../../components/kind-icon.svelte';
@@ -15,7 +16,7 @@
   const { trial, names } = $derived(row);
   const texts = $derived(drillTexts());
   const words = $derived(wordFinding(trial.finding));
-  const boldNames = $derived(names.map((name) => `**${name}**`));
+  const boldNames = $derived(names.map(asBold));
   const hasVisitors = $derived(targetResults(trial).length > 0 || trial.visitors.outcome !== 'ok');
 </script>
 

@@ -1,6 +1,7 @@
 <!-- A scene's headline. It describes the current state (`now`), or shows a `neutral` title if that would give away a lesson's answer. -->
 <script lang="ts">
   import { namedCause, type Diagnosis } from '#diagnoses';
+  import { withoutMarkup } from '#texts/markup.ts';
   import { getViews } from '../../../state/context.ts';
   import { hasNeutralHeadline } from '../../../state/neutral.ts';
   import Marked from '../../../components/marked.svelte';
@@ -12,7 +13,7 @@
   const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
 </script>
 
-<h2 class="scene-headline" class:diagnosis title={text.replaceAll('`', '')}>
+<h2 class="scene-headline" class:diagnosis title={withoutMarkup(text)}>
   <span class="breakable"><Marked {text} /></span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
 </h2>
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Inline } from '#lessons';
   import { replayTexts } from '#texts/en/replay.ts';
+  import { unescapeMarkup } from '#texts/markup.ts';
   import { announceText } from '../../../components/announce.ts';
   import { activeGlossary } from '../../inspect/glossary/glossary.ts';
   import { markTerms } from '../../inspect/glossary/term-marks.ts';
@@ -12,7 +13,9 @@
   const texts = $derived(replayTexts().player);
   const step = $derived(recording.steps[index]!);
   const parts = $derived(
-    step.caption.split('`').map((text, at): Inline & { text: string[] } => ({ kind: at % 2 ? 'code' : 'text', text: [text] })),
+    step.caption
+      .split('`')
+      .map((text, at): Inline & { text: string[] } => ({ kind: at % 2 ? 'code' : 'text', text: [unescapeMarkup(text)] })),
   );
   const terms = $derived(markTerms([[{ kind: 'paragraph', parts }]], activeGlossary()));
   const fields = $derived(Object.entries(step.raw?.fields ?? {}).filter(([, value]) => value !== ''));

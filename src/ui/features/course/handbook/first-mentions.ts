@@ -1,5 +1,6 @@
 /** Finds the first mention of each component in a handbook section, which is drawn as a chip. Pure. */
 import type { HandbookBlock } from '#texts/handbook-pages.ts';
+import { splitMarkup } from '#texts/markup.ts';
 import type { ComponentKind } from '../../../components/component-kinds.ts';
 import type { Glossary } from '../../inspect/glossary/glossary.ts';
 import { formsOf, splitAtTerms } from '../../inspect/glossary/term-marks.ts';
@@ -37,6 +38,6 @@ export function firstMentions(blocks: readonly HandbookBlock[], glossary: Glossa
     const term = forms.get(name);
     return [term && isFirst(term) ? { text: name, kind: COMPONENT_TERMS[term] } : { text: part }];
   }
-  const all = blocks.flatMap(proseOf).map((text) => [text, text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).flatMap(piecesOf)] as const);
+  const all = blocks.flatMap(proseOf).map((text) => [text, splitMarkup(text).flatMap(piecesOf)] as const);
   return new Map(all.filter(([, pieces]) => pieces.some(({ kind }) => kind)));
 }

@@ -2,6 +2,7 @@
 import { quorumOf } from '#lab';
 import type { Advice, Fix, NoteName } from '#lessons';
 import type { Catalogue } from '#texts/catalogue.ts';
+import { asCode, escapeMarkup } from '#texts/markup.ts';
 
 type Texts = Catalogue['coach'];
 
@@ -13,8 +14,8 @@ export interface CoachMessage {
   readonly check?: string;
 }
 
-/** Makes a learner's text safe to put in backticks: removes its own backticks, and truncates it. */
-const plain = (name: string): string => name.replaceAll('`', '').replace(/^(.{60}).{2,}/s, '$1…');
+/** Truncates a learner's text, and keeps it from being read as markup. */
+const plain = (name: string): string => escapeMarkup(name).replace(/^(.{60}).{2,}/s, '$1…');
 
 function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>, { machine }: Texts): string[] {
   const why = wanted.length > 0 ? machine.instead(wanted.join(', ')) : machine.needed;
@@ -23,7 +24,7 @@ function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>
 
 function effectSentences({ effect, count = 1 }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
   if (!effect) return [];
-  const object = `${effect.kind} \`${plain(effect.name)}\``;
+  const object = `${effect.kind} ${asCode(plain(effect.name))}`;
   return [
     texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object),
     ...(count > 1 ? [texts.effect.inAll(`${count}`)] : []),
@@ -72,8 +73,7 @@ function earlyMessage({ command, waiting, fix }: Extract<Advice, { kind: 'early'
 }
 
 function pendingMessage({ change }: Extract<Advice, { kind: 'pending' }>, { pending }: Texts): CoachMessage {
-  const { machine } = change;
-  const path = change.path.replaceAll('`', '');
+  const { machine, path } = change;
   if (change.is === 'not-copied')
     return { title: pending[change.is].title(plain(change.source)), sentences: [pending[change.is].text(path, machine)] };
   const { is, unit, program } = change;
@@ -96,12 +96,19 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
         sentences: advice.of === 'client' ? [] : [texts.machine[advice.isMisplaced ? 'other' : 'needed']],
       };
     case 'deleted':
-      return { title: texts.deleted.title(advice.name), sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)] };
+      return {
+        title: texts.deleted.title(escapeMarkup(advice.name)),
+        sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)],
+      };
     case 'misnamed': {
-      if (advice.namespace) return { title: texts.misplaced.title(advice.name, advice.namespace), sentences: [texts.misplaced.text] };
+      if (advice.namespace)
+        return { title: texts.misplaced.title(escapeMarkup(advice.name), advice.namespace), sentences: [texts.misplaced.text] };
       const { title, text, again } = texts.misnamed;
       const seen = text(`${advice.resource}/${plain(advice.name)}`, advice.wanted);
-      return { title: title(advice.name, advice.wanted), sentences: fix.do === 'delete' ? [seen, again] : [seen] };
+      return {
+        title: title(escapeMarkup(advice.name), escapeMarkup(advice.wanted)),
+        sentences: fix.do === 'delete' ? [seen, again] : [seen],
+      };
     }
     case 'mismatch':
       return { title: advice.pod ? texts.mismatch.pod : texts.mismatch.title, sentences: [], check: advice.check };

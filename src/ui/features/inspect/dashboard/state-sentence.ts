@@ -2,6 +2,7 @@
 import type { Condition } from '#apimachinery';
 import { isPodReady } from '#rules';
 import { objectTexts } from '#texts/en/dashboard-objects.ts';
+import { escapeMarkup } from '#texts/markup.ts';
 import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '#diagnoses';
 import type { AnyObject, ShownObject } from './context.ts';
 import { namespaceFlag } from './resources.ts';
@@ -49,7 +50,7 @@ function workloadState({ object }: ShownObject): StateSentence {
   // Assume that all old pods are ready, so that any further ready pods are new.
   const rollout = { wanted, updated, served: Math.max(0, Math.min(updated, ready - Math.max(0, all - updated))) };
   if (spec.paused === true) return { text: texts.paused(updated, wanted), tone: 'waiting', rollout };
-  if (stuck) return { text: texts.stuck(stuck.reason ?? ''), tone: 'bad' };
+  if (stuck) return { text: texts.stuck(escapeMarkup(stuck.reason ?? '')), tone: 'bad' };
   if (updated < wanted || all > Math.max(updated, wanted))
     return { text: texts.rolling(metadata.annotations?.[REVISION], updated, wanted), tone: 'plain', rollout };
   return { text: texts.ready(ready, wanted), tone: ready < wanted ? 'waiting' : 'plain' };
@@ -71,7 +72,7 @@ export function stateSentence(shown: ShownObject): StateSentence | undefined {
       const isReady = isPodReady(pod);
       const text = podStatusLabel(pod);
       const isBad = podTone(pod) === 'bad';
-      return { text, tone: isBad ? 'bad' : isReady || text === 'Completed' ? 'plain' : 'waiting' };
+      return { text: escapeMarkup(text), tone: isBad ? 'bad' : isReady || text === 'Completed' ? 'plain' : 'waiting' };
     }
     case 'Node': {
       const texts = nodeStatusLabels(object as unknown as NodeObject);
@@ -81,7 +82,7 @@ export function stateSentence(shown: ShownObject): StateSentence | undefined {
     }
     default: {
       const phase = object.status?.phase;
-      return typeof phase === 'string' ? { text: phase, tone: phase === 'Pending' ? 'waiting' : 'plain' } : undefined;
+      return typeof phase === 'string' ? { text: escapeMarkup(phase), tone: phase === 'Pending' ? 'waiting' : 'plain' } : undefined;
     }
   }
 }

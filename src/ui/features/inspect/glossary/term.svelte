@@ -3,8 +3,8 @@
   links join the Tab order only once the term has been activated.
 -->
 <script lang="ts">
+  import { withoutMarkup } from '#texts/markup.ts';
   import { tick, type Snippet } from 'svelte';
-  import { withoutMarkup } from '../../../components/announce.ts';
   import { activeGlossary } from './glossary.ts';
   import TermCard from './term-card.svelte';
   import type { TermId } from './terms.ts';

@@ -3,6 +3,7 @@ import type { Affinity, NodeSelectorTerm } from '#api';
 import { formatLabelSelector } from '#apimachinery';
 import { podTotals } from '#rules';
 import { controlPlaneSceneTexts } from '#texts/en/control-plane-scenes.ts';
+import { asCode } from '#texts/markup.ts';
 import { amountText, requestOf, type PodObject } from '#diagnoses';
 
 type PodRules = NonNullable<Affinity['podAffinity']>;
@@ -42,11 +43,11 @@ export function needsOf(pod: PodObject): string[] {
     priority: priorityClassName ? [priorityClassName] : [],
   };
   const phrases = Object.entries(needs).flatMap(([need, values = []]) => {
-    const list = values.map((value) => `\`${value || '{}'}\``).join(need === 'requires' ? ` ${texts.or} ` : ', ');
+    const list = values.map((value) => asCode(value || '{}')).join(need === 'requires' ? ` ${texts.or} ` : ', ');
     return list ? `${texts.needs[need as keyof typeof needs]} ${list}` : [];
   });
   const { schedulerName = 'default-scheduler' } = pod.spec;
-  if (schedulerName !== 'default-scheduler') phrases.push(`\`schedulerName: ${schedulerName}\``);
+  if (schedulerName !== 'default-scheduler') phrases.push(asCode(`schedulerName: ${schedulerName}`));
   return [...(needs.requests?.length ? [] : [texts.noRequests]), ...phrases];
 }
 

@@ -5,6 +5,7 @@
   import { mapTexts } from '#texts/en/map.ts';
   import { reasonTexts } from '#texts/en/reasons.ts';
   import { clusterSceneTexts } from '#texts/en/cluster-scene.ts';
+  import { withoutMarkup } from '#texts/markup.ts';
   import { namedCause } from '#diagnoses';
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';
@@ -43,7 +44,7 @@
   {/if}
   {#if spotlight.hint}<p class="hint"><Icon name="Circle" /> {spotlight.hint}</p>
   {:else if diagnosis}
-    <p data-diagnosis title={namedCause(diagnosis).replaceAll('`', '')}>
+    <p data-diagnosis title={withoutMarkup(namedCause(diagnosis))}>
       {#if !isOnRequest}<b>{reasonTexts().why}</b>{/if}
       <Marked text={namedCause(diagnosis)} />
     </p>

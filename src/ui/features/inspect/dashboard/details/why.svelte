@@ -44,7 +44,7 @@
     <li>
       {#if to}
         <Linked {sentence}><KindLink kind={to.kind} namespace={to.namespace ?? shown.namespace} name={to.name} /></Linked>
-      {:else}<Marked text={sentence('')} />{/if}
+      {:else}{sentence('')}{/if}
     </li>
   {:else}<li>{objectTexts().why.nothing}</li>{/each}
 </ul>
