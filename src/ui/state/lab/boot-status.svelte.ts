@@ -20,12 +20,15 @@ export class BootStatus {
   }
 
   /** Waits for a cluster to become ready. The outcome is ignored if another cluster has replaced it in the meantime. */
-  async waitFor(ready: Promise<void>, onReady: () => void): Promise<void> {
+  async waitFor(ready: Promise<void>, onReady: () => void, beforeReady?: () => void): Promise<void> {
     this.#awaited = ready;
     this.error = undefined;
     try {
       await ready;
-      if (this.#awaited === ready) this.phase = 'ready';
+      if (this.#awaited === ready) {
+        beforeReady?.();
+        this.phase = 'ready';
+      }
       onReady();
     } catch (error) {
       if (this.#awaited === ready) this.fail(error);

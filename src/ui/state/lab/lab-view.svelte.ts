@@ -265,10 +265,12 @@ export class LabView {
   }
 
   #waitForBoot(ready: Promise<void>): void {
-    void this.boot.waitFor(ready, () => {
+    const onReady = (): void => {
       this.#markBoot();
       for (const list of this.#lists.all) list.nudge(true);
-    });
+    };
+    // Apply the boot's buffered reports first. etcd elects its leader just before the cluster is ready, so the view may have an old term.
+    void this.boot.waitFor(ready, onReady, () => this.#flush());
   }
 
   #onMachine(machine: MachineInfo): void {

@@ -6,6 +6,7 @@
 // @covers src/ui/app/embed/serve-parent.svelte.ts
 // @covers src/ui/features/course/learn/storage-warning.svelte
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { MachineInfo } from '#lab';
 import type { LabElement } from '../../../../src/course/embedding/element.ts';
 import { openCourseSite, type CourseSite } from '../../course-site.ts';
 import { step, STORY } from '../../story.ts';
@@ -75,6 +76,13 @@ const [one, two] = [callOf('#one'), callOf('#two')];
 const heard = (name: string) => expect.poll(() => site.page.evaluate(`heard.${name}`));
 const inside = (selector: string) => site.page.frameLocator('#one iframe').locator(selector);
 
+/** Asks the lab itself, and not its view, for the only etcd member and its term. */
+async function etcdOf(call: typeof one) {
+  const machines = (await call('machines.list')) as MachineInfo[];
+  const { components } = machines.find(({ name }) => name === 'control-plane')!;
+  return { machine: 'control-plane', term: components.find(({ name }) => name === 'etcd')?.raft?.term };
+}
+
 async function open(html = PAGE): Promise<void> {
   await site.paste(html);
   await one('ready');
@@ -98,7 +106,7 @@ describe('the element', () => {
     expect([await one('cluster'), await two('cluster')]).toEqual(['lab-1', 'lab-2']);
     expect(await site.page.evaluate('early')).toMatchObject({ controlPlanes: 1, workers: 1 });
     await heard('ready').toEqual([{ version: await one('version'), protocol: 1 }]);
-    await heard('leaderChanged').toMatchObject([{ machine: 'control-plane' }]);
+    await heard('leaderChanged').toEqual([await etcdOf(one)]);
     await expect(two('run', 'date')).rejects.toThrow('this lab is readonly');
     await expect.poll(() => site.page.evaluate('[heard.resize.at(-1)?.height - one.clientHeight, two.clientHeight]')).toEqual([0, 300]);
   });

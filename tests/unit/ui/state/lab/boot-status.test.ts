@@ -19,3 +19,12 @@ test('the failure of a cluster that another has replaced is ignored', async () =
   expect([boot.phase, boot.error]).toEqual(['ready', undefined]);
   expect(onReady).toHaveBeenCalledOnce();
 });
+
+test('the view catches up while the cluster still counts as booting', async () => {
+  const boot = new BootStatus();
+  const phases: string[] = [];
+  const note = () => void phases.push(boot.phase);
+  boot.phase = 'booting';
+  await boot.waitFor(Promise.resolve(), note, note);
+  expect(phases).toEqual(['booting', 'ready']);
+});
