@@ -5,8 +5,8 @@
 import * as Comlink from 'comlink';
 import { createDiskStore } from './disk-store.ts';
 import { STORAGE_FULL } from './indexeddb-disk.ts';
-import { createOpenCalls, withCallbacks, withinDeadline, workerFailure, type OpenCalls } from './management-calls.ts';
-import { createChannel, createLoop, createPageChannel, proxyFor } from './ports.ts';
+import { createOpenCalls, LabCallbacks, withCallbacks, withinDeadline, workerFailure, type OpenCalls } from './management-calls.ts';
+import { createChannel, createLoop, createPageChannel } from './ports.ts';
 import type { Port, PortEnd } from './relayed-port.ts';
 import { createSharedClock, type SharedClock } from './shared-clock.ts';
 import { createWatchdog } from './watchdog.ts';
@@ -90,6 +90,7 @@ interface Running<Boot extends BootLike, Management> {
  */
 export function createBrowserDataCentre<Boot extends BootLike, Management extends object, Batch>(options: BrowserDataCentreOptions) {
   const running = new Map<string, Running<Boot, Management>>();
+  const callbacks = new LabCallbacks();
   const pool = options.workers instanceof WorkerPool ? options.workers : new WorkerPool(options.workers);
   const clock = (options.clock ?? createSharedClock(pool.connect('clock'))).join();
   let onTelemetry: (batch: Batch) => void = () => undefined;
@@ -169,7 +170,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
         pooled,
         telemetry,
         remote,
-        management: withCallbacks<Management>(remote, pooled.worker, calls, throwIfOff),
+        management: withCallbacks<Management>(remote, pooled.worker, calls, callbacks, throwIfOff),
         calls,
         links: new Set(),
       };
@@ -201,10 +202,12 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
                 ports,
                 [time, telemetryEnd].filter((end) => typeof end !== 'number'),
               ),
-              proxyFor(pooled.worker, requestLink),
-              proxyFor(pooled.worker, () => Promise.resolve(disks.openInMemory(boot.disk, pooled.worker))),
-              proxyFor(pooled.worker, (message: string) => onFailure({ machine: name, message, isStorageFull: message === STORAGE_FULL })),
-              proxyFor(pooled.worker, (isFull: boolean) => isOn() && onStorageFull(name, isFull)),
+              callbacks.proxyFor(pooled.worker, requestLink),
+              callbacks.proxyFor(pooled.worker, () => Promise.resolve(disks.openInMemory(boot.disk, pooled.worker))),
+              callbacks.proxyFor(pooled.worker, (message: string) =>
+                onFailure({ machine: name, message, isStorageFull: message === STORAGE_FULL }),
+              ),
+              callbacks.proxyFor(pooled.worker, (isFull: boolean) => isOn() && onStorageFull(name, isFull)),
             ),
           ),
           `${name} boots`,
@@ -239,6 +242,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     wipe: disks.wipe,
     close(): void {
       for (const name of [...running.keys()]) stopMachine(name);
+      callbacks.release();
       clock.leave();
       disks.close();
       if (pool !== options.workers) pool.clear();

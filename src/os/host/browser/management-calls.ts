@@ -41,6 +41,29 @@ export function createOpenCalls(): OpenCalls {
   };
 }
 
+type Callback = (...args: never[]) => unknown;
+
+/**
+ * The callbacks that one lab has passed to its workers. A callback's port stays open until the worker has collected its proxy, which a
+ * reused worker may put off indefinitely. So a port reaches its callback only through this table, or it would keep a closed lab in memory.
+ */
+export class LabCallbacks {
+  #targets = new WeakMap<Callback, Callback>();
+
+  /** Returns what to pass to the worker. */
+  proxyFor<Target extends Callback>(thread: Thread, target: Target) {
+    // A call after `release` gets no answer, as on a closed port.
+    const forward: Callback = (...args) =>
+      this.#targets.has(forward) ? this.#targets.get(forward)!(...args) : new Promise(() => undefined);
+    this.#targets.set(forward, target);
+    return proxyFor(thread, forward as Target);
+  }
+
+  release(): void {
+    this.#targets = new WeakMap();
+  }
+}
+
 /**
  * Wraps a machine's Comlink remote to track its calls and pass callback arguments as proxies. The worker releases those when it's done.
  * Once the machine is off, calls reject without being sent, because its worker is gone or runs another machine.
@@ -49,10 +72,12 @@ export function withCallbacks<Management extends object>(
   remote: object,
   thread: Thread,
   calls: OpenCalls,
+  callbacks: LabCallbacks,
   throwIfOff: () => void,
 ): Management {
   const methods = remote as Record<string, (...args: unknown[]) => Promise<unknown>>;
-  const proxied = (argument: unknown): unknown => (typeof argument === 'function' ? proxyFor(thread, argument) : argument);
+  const proxied = (argument: unknown): unknown =>
+    typeof argument === 'function' ? callbacks.proxyFor(thread, argument as Callback) : argument;
   const call = async (name: string, args: unknown[]): Promise<unknown> => {
     throwIfOff();
     return calls.track(methods[name]!(...args.map(proxied)));

@@ -88,7 +88,8 @@ export class UnfinishedCommands {
     const views = this.#views;
     const lab = this.#lab;
     let shown = $state.raw(internalsOf(lab));
-    let lessonCluster: typeof shown | undefined;
+    // A weak reference, so that a closed lesson's cluster doesn't stay in memory.
+    let lessonCluster: WeakRef<typeof shown> | undefined;
     let isRestore = false;
     $effect(() => lab.on('restore', () => (isRestore = true)));
     $effect(() =>
@@ -101,8 +102,8 @@ export class UnfinishedCommands {
     const isStored = $derived(!isTemporary(views));
     $effect(() => {
       const { attempt } = views.learning;
-      if (attempt) lessonCluster = internalsOf(attempt.subject.lab);
-      const hasArrived = (shown === lessonCluster) === (attempt !== undefined);
+      if (attempt) lessonCluster = new WeakRef(internalsOf(attempt.subject.lab));
+      const hasArrived = (shown === lessonCluster?.deref()) === (attempt !== undefined);
       const { key: place } = placeOf(views);
       this.#visit =
         isStored && hasArrived && shown ? { id: `${this.#pageId}/${shown.openedMs}`, place, openedMs: shown.openedMs } : undefined;

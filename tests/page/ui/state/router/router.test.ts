@@ -101,19 +101,18 @@ test.each([
   ['lessons', () => lab.lessons.open('what-is-in-the-store').then(() => lab.lessons.close())],
 ])('closed %s leave the heap', async (_what, openAndClose) => {
   await tab.open(SMALL);
+  await tab.ready();
   const devTools = await tab.context.newCDPSession(tab.page);
   for (let seed = 0; seed < 3; seed++) await tab.page.evaluate(openAndClose, seed);
   const chunks: string[] = [];
   devTools.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk));
   async function clustersInHeap(): Promise<number> {
-    // A reused worker's garbage keeps objects of the page alive until it's collected. A worker may end meanwhile.
-    await Promise.allSettled(tab.page.workers().map((worker) => worker.evaluate('gc()')));
     await devTools.send('HeapProfiler.takeHeapSnapshot');
     const { edges, strings, snapshot } = JSON.parse(chunks.splice(0).join(''));
     // Class names are minified, so this counts a property that each cluster has once.
     const [property, name] = [snapshot.meta.edge_types[0].indexOf('property'), strings.indexOf('hadCommands')];
     return edges.filter((type: number, at: number) => at % 3 === 0 && type === property && edges[at + 1] === name).length;
   }
-  // The learner's own cluster stays, and the last closed one may linger.
-  await expect.poll(clustersInHeap).toBeOneOf([1, 2]);
+  // Only the learner's own cluster stays, whether or not the workers have collected their garbage.
+  await expect.poll(clustersInHeap).toBe(1);
 });
