@@ -85,7 +85,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   diagnoses: ['apimachinery', 'api', 'contracts', 'rules', 'spec', 'facts', 'texts'],
   course: ['spec', 'texts'],
   lab: ['spec', 'facts', 'contracts', 'lab/faults', 'lifecycle'],
-  'lab/drill': ['spec', 'lab', 'lab/watch', 'diagnoses', 'texts', 'apimachinery', 'rules'],
+  'lab/drill': ['spec', 'lab', 'lab/watch', 'diagnoses', 'apimachinery', 'rules'],
   'lab/faults': [],
   'lab/fetch': ['contracts'],
   'lab/file': ['facts'],

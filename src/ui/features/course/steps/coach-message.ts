@@ -72,6 +72,14 @@ function earlyMessage({ command, waiting, fix }: Extract<Advice, { kind: 'early'
   };
 }
 
+function misnamedMessage(advice: Extract<Advice, { kind: 'misnamed' }>, { misnamed, misplaced }: Texts): CoachMessage {
+  const name = escapeMarkup(advice.name);
+  if (advice.namespace) return { title: misplaced.title(name, advice.namespace), sentences: [misplaced.text] };
+  const seen = misnamed.text(`${advice.resource}/${plain(advice.name)}`, advice.wanted);
+  const sentences = advice.fix.do === 'delete' ? [seen, misnamed.again] : [seen];
+  return { title: misnamed.title(name, escapeMarkup(advice.wanted)), sentences };
+}
+
 function pendingMessage({ change }: Extract<Advice, { kind: 'pending' }>, { pending }: Texts): CoachMessage {
   const { machine, path } = change;
   if (change.is === 'not-copied')
@@ -100,16 +108,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
         title: texts.deleted.title(escapeMarkup(advice.name)),
         sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)],
       };
-    case 'misnamed': {
-      if (advice.namespace)
-        return { title: texts.misplaced.title(escapeMarkup(advice.name), advice.namespace), sentences: [texts.misplaced.text] };
-      const { title, text, again } = texts.misnamed;
-      const seen = text(`${advice.resource}/${plain(advice.name)}`, advice.wanted);
-      return {
-        title: title(escapeMarkup(advice.name), escapeMarkup(advice.wanted)),
-        sentences: fix.do === 'delete' ? [seen, again] : [seen],
-      };
-    }
+    case 'misnamed':
+      return misnamedMessage(advice, texts);
     case 'mismatch':
       return { title: advice.pod ? texts.mismatch.pod : texts.mismatch.title, sentences: [], check: advice.check };
     case 'elsewhere':

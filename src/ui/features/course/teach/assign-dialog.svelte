@@ -71,7 +71,9 @@
 
 <Dialog heading={texts.title} size="full" onClose={onclose}>
   <p class="soft">{texts.lead} {texts.scoring}</p>
-  <label class="flex-row">{texts.name}<input class="control" dir="auto" maxlength={TITLE_LENGTH_MAX} bind:value={typedTitle} /></label>
+  <div class="controls">
+    <label>{texts.name}<input dir="auto" maxlength={TITLE_LENGTH_MAX} bind:value={typedTitle} /></label>
+  </div>
   {#await loading then [lessonHeads, taskHeads]}
     <ErrorBoundary>
       {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
@@ -120,14 +122,6 @@
 </Dialog>
 
 <style>
-  label {
-    gap: var(--s2);
-  }
-  input {
-    flex: 1;
-    min-width: 0;
-    max-width: 480px;
-  }
   .lists {
     flex: 1;
     display: grid;
