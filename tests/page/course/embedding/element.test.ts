@@ -67,6 +67,22 @@ const PAGE = `<script src="https://lab.example.org/tabernetes-lab.js"></script>
   }
 </script>`;
 
+/** Acts as a busy computer: once a resumed etcd has elected its leader again, the frame's timers, and so its redraws, are a second late. */
+const LATE_REDRAWS = `if (window !== top) {
+  const schedule = setTimeout;
+  let firstTerm, lateUntil;
+  window.setTimeout = (callback, ms) => schedule(() => (Date.now() < lateUntil ? schedule(callback, lateUntil - Date.now()) : callback()), ms);
+  const waiting = setInterval(() => {
+    if (typeof window.lab?.on !== 'function') return;
+    clearInterval(waiting);
+    lab.on('machine', ({ components }) => {
+      const term = components.find(({ name }) => name === 'etcd')?.raft?.term;
+      firstTerm ??= term;
+      if (term > firstTerm) lateUntil ??= Date.now() + 1000;
+    });
+  });
+}`;
+
 let site: CourseSite;
 const callOf =
   (id: string) =>
@@ -109,6 +125,12 @@ describe('the element', () => {
     await heard('leaderChanged').toEqual([await etcdOf(one)]);
     await expect(two('run', 'date')).rejects.toThrow('this lab is readonly');
     await expect.poll(() => site.page.evaluate('[heard.resize.at(-1)?.height - one.clientHeight, two.clientHeight]')).toEqual([0, 300]);
+  });
+
+  test('tells only of the current leader at the start, even if its view lags behind', async () => {
+    await site.page.addInitScript(LATE_REDRAWS);
+    await open();
+    await heard('leaderChanged').toEqual([await etcdOf(one)]);
   });
 
   test('follows its attributes and its calls', STORY, async () => {
