@@ -185,6 +185,7 @@ export function mountPage(
         trace.attach(attached, () => balancerName(lab.machines.values())),
         messages.attach(attached, () => lab.apiPath),
       );
+      lab.notes.isReadOnly = joined !== undefined;
       lab.attach(attached);
       // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));

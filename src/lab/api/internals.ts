@@ -4,6 +4,16 @@ import type { HomeFile } from '../storage/home-files.ts';
 import type { Lab } from './lab.ts';
 import type { VisitTarget } from './visitors.ts';
 
+/** The part of the timeline that the page and the lessons use (../visitors/timeline.ts). */
+export interface KeptTimeline {
+  /** The page's part, which must be serializable as JSON. The lab stores it without reading it, and clears it with the cluster. */
+  notes: unknown;
+  /** Called by `saveSoon`, for whoever stores an in-memory cluster. */
+  onNews: (() => void) | undefined;
+  /** Says that the timeline has changed in a way that a reload shouldn't lose. */
+  saveSoon(): void;
+}
+
 /**
  * The lab's non-public operations. The `Clusters` class documents each member. It isn't imported here, because the package's types would
  * then depend on XState.
@@ -12,6 +22,7 @@ export interface LabInternals {
   onDiscard: ((files: readonly HomeFile[]) => Promise<void>) | undefined;
   readonly openedMs: number;
   readonly visitors: { visitOnly(targets: readonly VisitTarget[]): Promise<(string | undefined)[]> };
+  readonly timeline: KeptTimeline;
   start(): void;
   holdOutput(untilStored: () => Promise<boolean> | undefined): void;
   collectChanges(): Promise<void>;

@@ -35,6 +35,10 @@ export interface AvailabilityPeriod {
   readonly failures: number;
   /** The most frequent error, such as `connection refused`. */
   readonly error?: string;
+  /** Set if the time just before it wasn't measured, as during a reload. Its state may have begun earlier. */
+  readonly isAfterGap?: true;
+  /** Set if the time just after it wasn't measured. Its state may have lasted longer. */
+  readonly isBeforeGap?: true;
 }
 
 /** A fault that began or ended, or a node that was cordoned or uncordoned. */

@@ -17,6 +17,7 @@ import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
 import { RevisionFloor } from '../snapshots/revision-floor.ts';
 import { SnapshotStore } from '../snapshots/snapshot-store.ts';
 import { homeFilesIn, type HomeFile } from '../storage/home-files.ts';
+import { Timeline } from '../visitors/timeline.ts';
 import { Measurement } from '../visitors/visitors.ts';
 import { copyCourseFiles } from '../workstation/course.ts';
 import type { UntilStored } from '../workstation/held-output.ts';
@@ -30,6 +31,7 @@ export class Clusters {
   readonly store: SnapshotStore;
   readonly drills: Drills;
   readonly visitors: Measurement;
+  readonly timeline: Timeline;
   readonly revisions = new RevisionFloor();
   /** The real time at which this lab was created. It tells one visit to a stored cluster from the next. */
   readonly openedMs: number;
@@ -43,12 +45,17 @@ export class Clusters {
 
   constructor(private readonly parts: ClusterParts) {
     this.openedMs = parts.options.realWallMs();
-    this.#capture = new Capture(parts);
+    this.#capture = new Capture(parts, () => this.timeline.encode());
     this.#boot = new ClusterBoot(parts, this.#capture);
     this.drills = new Drills(parts.options, async () => (await this.copy()).snapshot);
     this.onDiscard = parts.options.onDiscard;
     this.store = new SnapshotStore(parts.options, parts.state, () => parts.events.emit('snapshots', this.store.list()));
-    this.visitors = new Measurement(parts, () => this.ready);
+    this.visitors = new Measurement(
+      parts,
+      () => this.ready,
+      () => this.timeline.isOutdated || this.#suspended !== undefined,
+    );
+    this.timeline = new Timeline(parts, this.visitors);
   }
 
   /** Settles when the latest boot has finished. */
@@ -179,6 +186,7 @@ export class Clusters {
         await this.#switchTo(stored);
         return stored;
       });
+      this.timeline.restore(snapshot);
       this.parts.events.emit('restore', this.store.infoOf(id));
       this.#announceNewCluster();
       await this.#resume(snapshot);
@@ -240,6 +248,7 @@ export class Clusters {
         this.#start();
         return onBegun();
       }
+      this.timeline.isOutdated = false;
       const resumed = this.#resume(snapshot);
       onBegun();
       await resumed;
@@ -278,6 +287,7 @@ export class Clusters {
     const { events, state, faults } = this.parts;
     this.drills.cancel();
     this.revisions.raise();
+    this.timeline.startOver();
     events.emit('cluster', state.stored.spec);
     faults.publish();
   }
@@ -300,6 +310,7 @@ export class Clusters {
   #endCluster(): void {
     this.#boot.cancel();
     this.#capture.forget();
+    this.timeline.isOutdated = true;
     this.parts.state.isReplacing = true;
     this.parts.roster.cutPower(true);
   }

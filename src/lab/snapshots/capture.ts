@@ -28,7 +28,10 @@ export class Capture {
    */
   readonly #baselines = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
 
-  constructor(private readonly parts: ClusterParts) {}
+  constructor(
+    private readonly parts: ClusterParts,
+    private readonly encodeTimeline: () => string | undefined,
+  ) {}
 
   forget(): void {
     this.#baselines.clear();
@@ -144,7 +147,9 @@ export class Capture {
     const saved = savedStateOf(state.stored, time.nowMs);
     // Record each machine's actual power. The stored state says "on" for a machine whose worker has died, so that a reload boots it.
     const powers = this.#machines.map(({ planned: { name }, power }) => [name, { power, incarnation: this.#incarnationOf(name) }] as const);
+    const timeline = this.encodeTimeline();
     return {
+      ...(timeline && { timeline }),
       state: { ...saved, machines: { ...saved.machines, ...Object.fromEntries(powers) } },
       frozen: this.#machines.filter((machine) => machine.state === 'frozen').map(({ planned }) => planned.name),
       skews: skews.list(),

@@ -17,6 +17,8 @@ export interface LabState {
   isClosed: boolean;
   /** Sets the function that supplies the clock fields for every later save. */
   useClock(markClock: () => ClockMark): void;
+  /** Sets the function that supplies the timeline for every later save. */
+  useTimeline(encode: () => string | undefined): void;
   /** Applies a change, and resolves when it's durable. If the write fails, it rejects and emits an `error` event. */
   save(change: Partial<StoredLab>): Promise<void>;
   /** Replaces the whole state once the new one is durable. Changes made in the meantime are discarded with the old state. */
@@ -33,6 +35,7 @@ function whyNotStored(error: unknown): LabFact {
 
 export function createLabState(store: LabStore, stored: StoredLab, events: Events): LabState {
   let markClock: (() => ClockMark) | undefined;
+  let encodeTimeline: (() => string | undefined) | undefined;
   let newest = stored;
   let saving: Promise<void> = Promise.resolve();
   let written: StoredLab | undefined;
@@ -47,6 +50,7 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
     isReplacing: false,
     isClosed: false,
     useClock: (mark) => void (markClock = mark),
+    useTimeline: (encode) => void (encodeTimeline = encode),
     replace(other) {
       const write = async (): Promise<void> => {
         await store.save(other);
@@ -63,7 +67,7 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
       const write = async (): Promise<void> => {
         const state = newest;
         if (before !== replaced || state === written) return;
-        await store.save(state);
+        await store.save(encodeTimeline ? { ...state, timeline: encodeTimeline() } : state);
         written = state;
       };
       const saved = saving.then(write, write);

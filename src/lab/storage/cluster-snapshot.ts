@@ -18,5 +18,9 @@ export interface ClusterSnapshot {
   readonly skews: readonly (readonly [machine: string, skewMs: number])[];
   /** When the cluster's boot began. It's set only if the snapshot was taken during that boot. */
   readonly bootWallMs?: number | undefined;
+  /** The encoded timeline (../visitors/timeline.ts). */
+  readonly timeline?: string | undefined;
+  /** Whether a lab that starts from it is the same cluster after a reload. Otherwise it's a copy, which starts without a timeline. */
+  readonly isContinued?: true;
   readonly machines: Readonly<Record<string, MachineImage>>;
 }

@@ -64,6 +64,8 @@ export interface StoredLab {
   readonly hasNoisyClient?: true | undefined;
   /** Set while `lab.visitors` is on. Snapshots have it, so that a copy of the cluster has visitors too, but saved clusters don't. */
   readonly visitors?: visits.Plan | undefined;
+  /** The encoded timeline (../visitors/timeline.ts), as of the latest save. */
+  readonly timeline?: string | undefined;
   /** The names of the images that docker has built and pushed. The images themselves are on the machines' disks. */
   readonly builtImages?: workstation.BuiltImages | undefined;
   /** Enables strict validation. Clusters stored by earlier versions lack it, so their invalid manifests keep working. */
@@ -88,7 +90,7 @@ export const diskName = ({ usesSecondDisks }: StoredLab, machine: string): strin
 /** The lab state in a saved cluster or snapshot. `lastWallMs` is the time of the save. */
 export type SavedState = Omit<
   StoredLab,
-  'format' | 'pace' | 'replaces' | 'usesSecondDisks' | 'isUnprepared' | 'isResumable' | 'booting' | 'snapshots'
+  'format' | 'pace' | 'replaces' | 'usesSecondDisks' | 'isUnprepared' | 'isResumable' | 'booting' | 'snapshots' | 'timeline'
 >;
 
 /** Returns the arguments for the machine's `diskFault` call. */

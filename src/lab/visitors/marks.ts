@@ -85,9 +85,9 @@ export class Marks {
     return last?.what === 'freeze' && !last.isEnd;
   }
 
-  /** A snapshot's time is rounded up, so a mark that follows it before the clock moves has to be rounded too. */
-  cutAt(wallMs: number): void {
-    this.#marks = this.list().filter((mark) => Math.ceil(mark.wallMs) < wallMs);
+  /** The marks so far. Unlike `list`, it leaves an action that is under way open. */
+  peek(): AvailabilityMark[] {
+    return [...this.#marks, ...this.#pending()];
   }
 
   list(): readonly AvailabilityMark[] {
@@ -95,12 +95,21 @@ export class Marks {
     return this.#marks;
   }
 
+  #pending(): AvailabilityMark[] {
+    if (!this.#latest) return [];
+    const { wallMs, broken } = this.#latest;
+    const ended = [...this.#before].filter(([key]) => !broken.has(key));
+    const begun = [...broken].filter(([key]) => !this.#before.has(key));
+    return [
+      ...ended.map(([, each]) => ({ wallMs, ...each, isEnd: true })),
+      ...begun.map(([, each]) => ({ wallMs, ...each, isEnd: false })),
+    ];
+  }
+
   #settle(): void {
     if (!this.#latest) return;
-    const { wallMs, broken } = this.#latest;
-    for (const [key, each] of this.#before) if (!broken.has(key)) this.add({ wallMs, ...each, isEnd: true });
-    for (const [key, each] of broken) if (!this.#before.has(key)) this.add({ wallMs, ...each, isEnd: false });
-    this.#before = broken;
+    for (const mark of this.#pending()) this.add(mark);
+    this.#before = this.#latest.broken;
     this.#latest = undefined;
   }
 }

@@ -12,7 +12,7 @@ const GAP_MS = 10_000;
 const CHANCE_MS = { ok: 8_000, partial: Infinity, failing: 5_000 } as const;
 
 /** Consecutive rounds with the same state. */
-export interface Stretch extends Omit<AvailabilityPeriod, 'error'> {
+export interface Stretch extends Omit<AvailabilityPeriod, 'error' | 'isBeforeGap'> {
   readonly errors: ReadonlyMap<string, number>;
   /** Whether every failure was uncertain. */
   readonly isUncertain: boolean;
@@ -33,6 +33,7 @@ const join = (first: Stretch, second: Stretch): Stretch => ({
   failures: first.failures + second.failures,
   errors: countErrors([...first.errors, ...second.errors]),
   isUncertain: first.isUncertain && second.isUncertain,
+  ...(first.isAfterGap && { isAfterGap: true }),
 });
 
 /** A round tries every backend, so its state follows from its own results. */
@@ -50,26 +51,16 @@ function stretchOf({ wallMs, attempts }: visits.Round): Stretch {
   };
 }
 
-/** Adds a round. Its state lasts until the next round. */
-export function withRound(stretches: readonly Stretch[], round: visits.Round): Stretch[] {
+/** Adds a round. Its state lasts until the next round, unless measuring was interrupted in between. */
+export function withRound(stretches: readonly Stretch[], round: visits.Round, isInterrupted = false): Stretch[] {
   const last = stretches.at(-1);
   const next = stretchOf({ wallMs: Math.max(round.wallMs, last?.toMs ?? 0), attempts: round.attempts });
   const kept = stretches.slice(-STRETCHES_MAX + 1).filter(({ toMs }) => toMs > next.toMs - KEPT_MS);
-  if (!last || next.fromMs - last.toMs > GAP_MS) return [...kept, next];
+  const isLate = last !== undefined && next.fromMs - last.toMs > GAP_MS;
+  if (isInterrupted || isLate) return [...kept, { ...next, isAfterGap: true }];
+  if (!last) return [next];
   const ending = last.state === next.state ? [join(last, next)] : [{ ...last, toMs: next.fromMs }, next];
   return [...kept.slice(0, -1), ...ending];
-}
-
-/** Removes what came after `wallMs`. A stretch that is cut keeps its share of the counts. */
-export function cutAt(stretches: readonly Stretch[], wallMs: number): Stretch[] {
-  return stretches
-    .filter(({ fromMs }) => fromMs < wallMs)
-    .map((stretch) => {
-      const { fromMs, toMs, attempts, failures } = stretch;
-      if (toMs <= wallMs) return stretch;
-      const share = (wallMs - fromMs) / (toMs - fromMs);
-      return { ...stretch, toMs: wallMs, attempts: Math.ceil(attempts * share), failures: Math.ceil(failures * share) };
-    });
 }
 
 const mayBeChance = ({ state, isUncertain, fromMs, toMs }: Stretch): boolean => isUncertain && toMs - fromMs < CHANCE_MS[state];
@@ -78,19 +69,21 @@ const mayBeChance = ({ state, isUncertain, fromMs, toMs }: Stretch): boolean => 
  * Returns the periods. Visitors can't steer what lies behind a backend, such as a pod's calls to another Service or HAProxy's choice of an
  * API server. Such failures come and go by chance, so they're joined into one `partial` period.
  */
-export function periodsOf(stretches: readonly Stretch[]): AvailabilityPeriod[] {
+export function periodsOf(stretches: readonly Stretch[], isInterrupted = false): AvailabilityPeriod[] {
   const joined: Stretch[] = [];
   for (const [at, stretch] of stretches.entries()) {
     const last = joined.at(-1);
     const following = stretches[at + 1];
-    const isAdjacent = last?.toMs === stretch.fromMs;
-    const failsAgain = stretch.state !== 'ok' || (following?.fromMs === stretch.toMs && mayBeChance(following));
+    const isAdjacent = !stretch.isAfterGap;
+    const failsAgain = stretch.state !== 'ok' || (following !== undefined && !following.isAfterGap && mayBeChance(following));
     const isChance = last && last.state !== 'ok' && mayBeChance(last) && mayBeChance(stretch) && failsAgain;
     if (last && isAdjacent && (isChance || last.state === stretch.state)) joined[joined.length - 1] = join(last, stretch);
     else joined.push(stretch);
   }
-  return joined.map(({ fromMs, toMs, state, attempts, failures, errors }) => {
+  return joined.map(({ fromMs, toMs, state, attempts, failures, errors, isAfterGap }, at) => {
     const [error] = [...errors].sort(([, a], [, b]) => b - a)[0] ?? [];
-    return { fromMs, toMs, state, attempts, failures, ...(error !== undefined && { error }) };
+    const isBeforeGap = at === joined.length - 1 ? isInterrupted : joined[at + 1]!.isAfterGap;
+    const gaps = { ...(isAfterGap && { isAfterGap }), ...(isBeforeGap && { isBeforeGap }) };
+    return { fromMs, toMs, state, attempts, failures, ...(error !== undefined && { error }), ...gaps };
   });
 }

@@ -7,8 +7,9 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import { LabError } from '#facts';
 import type { AvailabilityRecord, VisitedTarget, Visitors, VisitTarget } from '../api/visitors.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
+import { Listeners } from '../state/listeners.ts';
 import { brokenNow } from './marks.ts';
-import { Recording } from './recording.ts';
+import { Recording, type SavedRecording } from './recording.ts';
 import { completeTarget, isNamedBy, keyOf } from './targets.ts';
 
 const TARGETS_MAX = 32;
@@ -26,6 +27,8 @@ const refusalOf = ({ target, route }: visits.Plan['visits'][number]): LabError |
   'problem' in route ? new LabError({ what: 'not-visitable', ...route, target }) : undefined;
 
 export class Measurement {
+  /** Notified when the record is worth storing again. */
+  readonly onNews = new Listeners();
   #recording = new Recording();
   /** Increases whenever the workstation gets a new plan or loses power, so that late reports can be ignored. */
   #calls = 0;
@@ -35,14 +38,20 @@ export class Measurement {
   #isRestored = false;
   #stopWatchingMachines: (() => void) | undefined;
 
-  /** `ready` returns the promise of the cluster's latest boot. */
+  /** `ready` returns the promise of the cluster's latest boot, and `isSwitching` whether it's being suspended or replaced. */
   constructor(
     private readonly parts: ClusterParts,
     private readonly ready: () => Promise<void>,
+    private readonly isSwitching: () => boolean,
   ) {
     const { events, roster, power } = parts;
     roster.onMachineBooted.add((name) => void (name === parts.power.workstationName && this.plan && this.#sendWhenReady()));
-    roster.onPowerCut.add((name) => void (name === parts.power.workstationName && this.#calls++));
+    roster.onPowerCut.add((name) => {
+      if (name !== parts.power.workstationName) return;
+      this.#calls++;
+      // Lab time stands still while the whole cluster is suspended or restored, so only the workstation's own power cut leaves a gap.
+      if (this.plan && !this.isSwitching()) this.#recording.interrupt(this.#targets);
+    });
     power.onSignal.add((machine, component, signal) => {
       const { marks } = this.#recording;
       if (!this.plan || (signal === 'CONT' && !marks.showsFrozen(machine, component))) return;
@@ -53,10 +62,7 @@ export class Measurement {
       for (const isEnd of [false, true]) this.#recording.marks.add({ wallMs: parts.time.nowMs, what: 'power-off', isEnd, machine });
     });
     events.on('faults', () => this.#noteFaults());
-    events.on('restore', ({ wallMs }) => {
-      this.#recording.cutAt(wallMs);
-      this.#isRestored = this.plan !== undefined;
-    });
+    events.on('restore', () => void (this.#isRestored = this.plan !== undefined));
     events.on('cluster', () => {
       this.#generation++;
       const wasOn = this.#stopWatchingMachines !== undefined;
@@ -76,6 +82,18 @@ export class Measurement {
 
   record(): AvailabilityRecord {
     return this.#recording.read(this.#targets);
+  }
+
+  saved(): SavedRecording | undefined {
+    return this.plan && this.#recording.save();
+  }
+
+  /** Replaces the record with an earlier one. `isInterrupted` means that the time since then wasn't measured. */
+  continueFrom(saved: SavedRecording | undefined, isInterrupted: boolean): void {
+    if (!this.plan) return;
+    this.#recording = new Recording(saved);
+    this.#recording.keepOnly(this.#targets);
+    if (isInterrupted) this.#recording.interrupt(this.#targets);
   }
 
   async #read(targets: readonly VisitedTarget[]): Promise<visits.Plan> {
@@ -158,7 +176,9 @@ export class Measurement {
   }
 
   #take(report: visits.Report): void {
+    const { outline } = this.#recording;
     this.#recording.add(report);
+    if (this.#recording.outline !== outline) this.onNews.notify();
     if (report.plan) void ignoreFailure(this.#updatePlan(report.plan), 'the lab reports a failed save');
     this.#publish();
   }

@@ -39,6 +39,7 @@ export const time: Catalogue['time'] = {
     },
   },
   marks: 'Zeitleiste',
+  onlyMarkKept: 'Nur die Marke wurde gespeichert, deshalb kannst du nicht auf diesen Moment zurückblicken.',
   now: 'Jetzt',
   earlier: 'Vorherige Marke',
   later: 'Nächste Marke',

@@ -11,6 +11,7 @@ export const visitors: Catalogue['visitors'] = {
     changes: 'Änderungen',
     writes: 'über die API',
     ago: (time, what) => `Vor ${time}: ${what}.`,
+    onlyMeasured: 'Hier zählt nur die Zeit, die gemessen wurde.',
     lasted: (time, what) => `${time} lang: ${what}.`,
   },
   periods: {
@@ -19,11 +20,13 @@ export const visitors: Catalogue['visitors'] = {
     ok: { visits: 'bedient', changes: 'angenommen' },
     partial: 'teilweise gestört',
     failing: 'ausgefallen',
+    unmeasured: 'nicht gemessen',
   },
   verdicts: {
     waiting: () => 'Messung läuft …',
     unmeasured: () => 'Nicht gemessen',
     ok: () => 'Kein Ausfall',
+    okSinceGap: (time) => `Seit ${time} verfügbar`,
     partial: (time) => `Seit ${time} teilweise gestört`,
     down: (time) => `Seit ${time} ausgefallen`,
     back: (time) => `Nach ${time} wieder da`,

@@ -39,6 +39,7 @@ export const english = {
     },
   },
   marks: 'Timeline',
+  onlyMarkKept: 'Only the mark was saved, so you can’t look back at this moment.',
   now: 'Now',
   earlier: 'Previous mark',
   later: 'Next mark',

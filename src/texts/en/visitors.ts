@@ -11,6 +11,7 @@ export const english = {
     changes: 'Changes',
     writes: 'write to the API',
     ago: (time: string, what: string) => `${time} ago: ${what}.`,
+    onlyMeasured: 'This counts only the time that was measured.',
     lasted: (time: string, what: string) => `${time}: ${what}.`,
   },
   periods: {
@@ -19,11 +20,13 @@ export const english = {
     ok: { visits: 'served', changes: 'accepted' },
     partial: 'partly failing',
     failing: 'failing',
+    unmeasured: 'not measured',
   },
   verdicts: {
     waiting: () => 'Measuring…',
     unmeasured: () => 'Not measured',
     ok: () => 'No outage',
+    okSinceGap: (time: string) => `Up for ${time}`,
     partial: (time: string) => `Partly failing for ${time}`,
     down: (time: string) => `Down for ${time}`,
     back: (time: string) => `Back after ${time}`,

@@ -52,9 +52,12 @@ const trimPod = ({ metadata, spec, status }: PodObject): unknown => ({
     labels: pick(metadata.labels, 'k8s-app', 'controller-revision-hash'),
     ownerReferences: metadata.ownerReferences?.map((owner) => pick(owner, 'kind', 'name')),
   },
-  spec: { ...pick(spec, 'nodeName', 'restartPolicy'), containers: spec.containers.map((container) => pick(container, 'name', 'image')) },
+  spec: {
+    ...pick(spec, 'nodeName', 'restartPolicy', 'hostNetwork'),
+    containers: spec.containers.map((container) => pick(container, 'name', 'image')),
+  },
   status: {
-    ...pick(status, 'phase', 'reason'),
+    ...pick(status, 'phase', 'reason', 'podIP'),
     conditions: status?.conditions?.map(trimCondition),
     containerStatuses: status?.containerStatuses?.map(trimContainer),
     initContainerStatuses: status?.initContainerStatuses?.map(trimContainer),

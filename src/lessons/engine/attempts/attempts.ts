@@ -52,7 +52,8 @@ export class Attempts {
     const [read] = await Promise.allSettled([this.store.read(key)]);
     this.#readProblem = read.status === 'rejected' ? errorMessage(read.reason) : '';
     const stored = read.status === 'fulfilled' ? read.value : undefined;
-    return stored?.head.resets === this.progress.resets ? (stored as StoredAttempt<State>) : undefined;
+    if (stored?.head.resets !== this.progress.resets) return undefined;
+    return { ...(stored as StoredAttempt<State>), snapshot: { ...stored.snapshot, isContinued: true } };
   }
 
   keyOf(kind: 'lesson' | 'task', id: string): string {

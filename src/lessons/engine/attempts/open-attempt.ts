@@ -15,6 +15,8 @@ const COMMAND_STARTS_WITHIN_MS = 2_000;
 const LAST_WRITE_AFTER_MS = 3_000;
 /** How often, and how many times after the learner's last change, to save the cluster's own progress, such as a rollout. */
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
+/** How soon, and how many times after the learner's last change, to save what is new on the timeline, such as the end of an outage. */
+const TIMELINE_SAVES = { afterMs: 2_000, count: 40 };
 /** The longest that output waits for a save. After that, the page still asks before it closes. */
 const OUTPUT_WAIT_MS = 5_000;
 /** How long the learner's work may wait for a save before the page says so. */
@@ -80,6 +82,8 @@ export class OpenAttempt {
   #changes = 0;
   #savedChanges = 0;
   #idleSaves = 0;
+  #timelineSaves = 0;
+  #cancelTimelineSave: (() => void) | undefined;
   #summary = '';
   /** Whether a command has started or ended since the latest snapshot. */
   #hasNewCommand = false;
@@ -161,6 +165,8 @@ export class OpenAttempt {
     };
     this.#cleanups.push(lab.on('change', onWork), lab.on('restore', onRestore));
     cluster.holdOutput(() => this.#untilStored());
+    cluster.timeline.onNews = () => this.#saveTimeline();
+    this.#cleanups.push(() => this.#cancelTimelineSave?.());
     cluster.onDiscard = (files) => this.host.store.recover(this.head, files);
     this.#summary = JSON.stringify(this.subject.summary());
     void this.#enqueue(async () => {
@@ -261,7 +267,20 @@ export class OpenAttempt {
   #noteChange(): void {
     if (this.#phase !== 'working') return;
     this.#idleSaves = 0;
+    this.#timelineSaves = 0;
     if (this.#changes++ === this.#savedChanges) this.#saveAfter(0);
+  }
+
+  #saveTimeline(): void {
+    if (this.#phase !== 'working' || this.status !== 'kept') return;
+    if (this.#cancelTimelineSave || this.#timelineSaves >= TIMELINE_SAVES.count) return;
+    this.#timelineSaves++;
+    this.#cancelTimelineSave = this.host.device.after(TIMELINE_SAVES.afterMs, () => {
+      this.#cancelTimelineSave = undefined;
+      // This save doesn't use up one of the idle saves.
+      this.#idleSaves--;
+      void this.save();
+    });
   }
 
   #saveAfter(ms: number): void {

@@ -1,6 +1,7 @@
 <!-- One lane: its name, its periods and its verdict. They're three cells of the parent's grid. -->
 <script lang="ts">
   import type { AvailabilityPeriod } from '#lab';
+  import { visitorTexts } from '#texts/en/visitors.ts';
   import Icon from '../../components/icon.svelte';
   import { segmentsOf, verdictOf, verdictText, type LaneKind, type TimeWindow } from '../../model/visitors/lanes.ts';
   import type { NamedMark } from '../../model/visitors/marks.ts';
@@ -21,6 +22,7 @@
     waiting: { icon: 'CircleDashed', color: 'ink-soft' },
     unmeasured: { icon: 'CircleDashed', color: 'ink-soft' },
     ok: { icon: 'Check', color: 'ok' },
+    okSinceGap: { icon: 'Check', color: 'ink' },
     back: { icon: 'Check', color: 'ink' },
     wasPartial: { icon: 'Check', color: 'ink' },
     partial: { icon: 'TriangleAlert', color: 'warn' },
@@ -28,8 +30,9 @@
   } as const;
   /** Screen readers get only the latest periods. */
   const SPOKEN_MAX = 8;
-  const segments = $derived(segmentsOf(periods ?? [], shown, { kind, widthPx, hidesCause }));
+  const segments = $derived(periods ? segmentsOf(periods, shown, { kind, widthPx, hidesCause }) : []);
   const verdict = $derived(verdictOf(periods ?? [], shown));
+  const hint = $derived(verdict.isAtLeast || verdict.kind === 'okSinceGap' ? visitorTexts().strip.onlyMeasured : undefined);
   const spoken = $derived(segments.slice(-SPOKEN_MAX).map(({ description }) => description));
 </script>
 
@@ -44,7 +47,7 @@
   {/each}
   {#each marks as { wallMs }, at (at)}<i style:left="{((wallMs - shown.fromMs) / (shown.toMs - shown.fromMs)) * 100}%"></i>{/each}
 </div>
-<b class="verdict" data-lane={kind} style:color="var(--{LOOKS[verdict.kind].color})"
+<b class="verdict" data-lane={kind} title={hint} style:color="var(--{LOOKS[verdict.kind].color})"
   >{#if periods}<Icon name={LOOKS[verdict.kind].icon} /> {verdictText(verdict)}{/if}</b
 >
 
@@ -74,6 +77,13 @@
     padding-inline: 3px;
     background-color: inherit;
   }
+  /* An empty, dotted outline, so that it differs from every result without color. */
+  .unmeasured {
+    box-sizing: border-box;
+    border: 1px dotted var(--ink-soft);
+    background-color: var(--panel);
+    color: var(--ink-soft);
+  }
   .ok {
     --hue: var(--ok);
   }
@@ -96,7 +106,7 @@
     border-left: 1px solid var(--ink-soft);
   }
   /* A fault's line passes behind the text. */
-  .ok > span {
+  :is(.ok, .unmeasured) > span {
     position: relative;
     z-index: 1;
   }

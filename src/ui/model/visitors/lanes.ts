@@ -25,12 +25,15 @@ export interface TimeWindow {
 }
 
 export interface Verdict {
-  readonly kind: 'waiting' | 'unmeasured' | 'ok' | 'partial' | 'down' | 'back' | 'wasPartial';
+  readonly kind: 'waiting' | 'unmeasured' | 'ok' | 'okSinceGap' | 'partial' | 'down' | 'back' | 'wasPartial';
+  /** It counts only time that was measured. */
   readonly durationMs: number;
+  /** Whether the trouble borders on unmeasured time, so that it may have lasted longer. */
+  readonly isAtLeast?: boolean;
 }
 
 export interface Segment {
-  readonly state: AvailabilityPeriod['state'];
+  readonly state: AvailabilityPeriod['state'] | 'unmeasured';
   /** Its start and length, as shares of the window. */
   readonly start: number;
   readonly length: number;
@@ -59,21 +62,34 @@ export function windowOf({ visits, changes, marks }: Happenings, nowMs: number, 
 /** The period that describes the present, if any. */
 export function currentPeriod(periods: readonly AvailabilityPeriod[], nowMs: number): AvailabilityPeriod | undefined {
   const last = periods.at(-1);
-  return last && nowMs - last.toMs <= LAG_MS ? last : undefined;
+  return last && !last.isBeforeGap && nowMs - last.toMs <= LAG_MS ? last : undefined;
 }
+
+/** How long consecutive periods lasted, without the unmeasured time between them. */
+const lengthOf = (periods: readonly AvailabilityPeriod[]): Omit<Verdict, 'kind'> => ({
+  durationMs: periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0),
+  isAtLeast: periods.some(({ isAfterGap, isBeforeGap }) => isAfterGap || isBeforeGap),
+});
 
 /** Judges a lane by its present state or, if that's fine, by its latest trouble in the window. */
 export function verdictOf(all: readonly AvailabilityPeriod[], { fromMs, toMs }: TimeWindow): Verdict {
   const current = currentPeriod(all, toMs);
   if (!current) return { kind: all.length === 0 ? 'waiting' : 'unmeasured', durationMs: 0 };
-  if (current.state !== 'ok') return { kind: current.state === 'failing' ? 'down' : 'partial', durationMs: current.toMs - current.fromMs };
+  if (current.state !== 'ok') {
+    const start = all.findLastIndex(({ state }) => state !== current.state) + 1;
+    return { kind: current.state === 'failing' ? 'down' : 'partial', ...lengthOf(all.slice(start)) };
+  }
   const end = all.findLastIndex((period) => period.state !== 'ok' && period.toMs > fromMs) + 1;
-  if (end === 0) return { kind: 'ok', durationMs: 0 };
+  if (end === 0) {
+    const showsGap = current.isAfterGap && current.fromMs > fromMs;
+    return showsGap ? { kind: 'okSinceGap', durationMs: current.toMs - current.fromMs } : { kind: 'ok', durationMs: 0 };
+  }
   const lastSteady = all.slice(0, end).findLastIndex((period) => period.state === 'ok' && period.toMs - period.fromMs >= STEADY_MS);
-  const trouble = all.slice(lastSteady + 1, end).filter(({ state }) => state !== 'ok');
-  const outages = trouble.filter(({ state }) => state === 'failing');
-  const counted = outages.length > 0 ? outages : trouble;
-  return { kind: outages.length > 0 ? 'back' : 'wasPartial', durationMs: counted.at(-1)!.toMs - counted[0]!.fromMs };
+  const trouble = all.slice(lastSteady + 1, end);
+  const hasOutage = trouble.some(({ state }) => state === 'failing');
+  const isCounted = ({ state }: AvailabilityPeriod): boolean => state === (hasOutage ? 'failing' : 'partial');
+  const counted = trouble.slice(trouble.findIndex(isCounted), trouble.findLastIndex(isCounted) + 1);
+  return { kind: hasOutage ? 'back' : 'wasPartial', ...lengthOf(counted) };
 }
 
 /** Formats a duration as `45 s` or `6 min 5 s`. A failure never lasts `0 s`. */
@@ -84,7 +100,8 @@ export function durationText(ms: number): string {
   return seconds % 60 === 0 ? minutes : `${minutes} ${seconds % 60} s`;
 }
 
-export const verdictText = ({ kind, durationMs }: Verdict): string => visitorTexts().verdicts[kind](durationText(durationMs));
+export const verdictText = ({ kind, durationMs, isAtLeast }: Verdict): string =>
+  visitorTexts().verdicts[kind](`${isAtLeast ? '≥ ' : ''}${durationText(durationMs)}`);
 
 const countText = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, visitorTexts().digitSeparator);
 
@@ -106,17 +123,25 @@ interface LaneLook {
   readonly hidesCause: boolean;
 }
 
+/** Returns the periods in the window and the unmeasured time around them, oldest first. */
 export function segmentsOf(periods: readonly AvailabilityPeriod[], shown: TimeWindow, { kind, widthPx, hidesCause }: LaneLook): Segment[] {
+  const texts = visitorTexts();
   const current = currentPeriod(periods, shown.toMs);
   const shareAt = (ms: number): number => Math.max(0, (ms - shown.fromMs) / (shown.toMs - shown.fromMs));
-  return periods
-    .filter(({ toMs }) => toMs > shown.fromMs)
-    .map((period) => {
-      const start = shareAt(period.fromMs);
-      const length = (period === current ? 1 : shareAt(period.toMs)) - start;
-      const labels = labelsOf(period, kind, hidesCause);
-      const label = labels.find((text) => text.length * LETTER_PX + SEGMENT_PADDING_PX <= length * widthPx) ?? '';
-      const description = visitorTexts().strip.lasted(durationText(period.toMs - period.fromMs), labels[0]!);
-      return { state: period.state, start, length, label, description };
-    });
+  const segmentOf = (state: Segment['state'], time: TimeWindow, labels: readonly string[]): Segment => {
+    const start = shareAt(time.fromMs);
+    const length = (time === current ? 1 : shareAt(time.toMs)) - start;
+    const label = labels.find((text) => text.length * LETTER_PX + SEGMENT_PADDING_PX <= length * widthPx) ?? '';
+    return { state, start, length, label, description: texts.strip.lasted(durationText(time.toMs - time.fromMs), labels[0]!) };
+  };
+  const gapOf = (fromMs: number, toMs: number): Segment => segmentOf('unmeasured', { fromMs, toMs }, [texts.periods.unmeasured]);
+  const segments: Segment[] = [];
+  let measuredUntilMs = shown.fromMs;
+  for (const period of periods.filter(({ toMs }) => toMs > shown.fromMs)) {
+    if (period.fromMs > measuredUntilMs) segments.push(gapOf(measuredUntilMs, period.fromMs));
+    segments.push(segmentOf(period.state, period, labelsOf(period, kind, hidesCause)));
+    measuredUntilMs = period.toMs;
+  }
+  if (!current) segments.push(gapOf(measuredUntilMs, shown.toMs));
+  return segments;
 }

@@ -1,8 +1,8 @@
 /** Words the marks on the timeline and on a copy's availability strip, and places their labels so that none overlap. Pure. */
-import type { AvailabilityMark, LabFault, MachineInfo } from '#lab';
+import type { AvailabilityMark } from '#lab';
 import { visitorTexts } from '#texts/en/visitors.ts';
-import { etcdReach } from '#diagnoses';
 import { factLabel, type Fact } from '../happenings.ts';
+import { losesQuorum, type ClusterMoment } from '../quorum-losses.ts';
 import { LETTER_PX, type TimeWindow } from './lanes.ts';
 
 /** A loss of quorum that is this close to a fault shares that fault's label. */
@@ -16,7 +16,8 @@ export interface NamedMark {
 }
 
 export interface MomentMark<Moment> extends NamedMark {
-  readonly moment: Moment;
+  /** It's undefined for a mark from before a reload. */
+  readonly moment: Moment | undefined;
   /** Whether a fault began or ended. */
   readonly isFault: boolean;
 }
@@ -31,16 +32,17 @@ export interface MarkLabel<Mark = NamedMark> {
   readonly texts: readonly string[];
 }
 
-interface ClusterMoment {
+/** A mark from before a reload. */
+interface EarlierMark {
   readonly wallMs: number;
-  readonly machines: Iterable<readonly [string, MachineInfo]>;
-  readonly faults: readonly LabFault[];
+  readonly fact: Fact;
+  readonly losesQuorum: boolean;
 }
 
 /** The times at which etcd lost its quorum. */
 export function quorumLosses(moments: readonly ClusterMoment[]): number[] {
-  const hasQuorum = moments.map(({ machines, faults }) => etcdReach(new Map(machines), faults).hasQuorum);
-  return moments.filter((_, at) => hasQuorum[at - 1] && !hasQuorum[at]).map(({ wallMs }) => wallMs);
+  const losses = losesQuorum(moments);
+  return moments.filter((_, at) => losses[at]).map(({ wallMs }) => wallMs);
 }
 
 function markText({ what, isEnd, machine = '', component }: AvailabilityMark): string {
@@ -65,22 +67,25 @@ export function namedMarks(marks: readonly AvailabilityMark[], lossesMs: readonl
   return named.filter(({ wallMs }) => wallMs >= fromMs && wallMs <= toMs).sort((a, b) => a.wallMs - b.wallMs);
 }
 
-/** Returns a mark for each recorded moment, in rising order of importance: other events, faults, and the `chosen` one. */
+/** Returns a mark for each recorded moment and `earlier` mark, in rising order of importance: other events, faults, and the `chosen` one. */
 export function momentMarks<Moment extends ClusterMoment & { readonly fact: Fact }>(
   moments: readonly Moment[],
   chosen: Moment | undefined,
+  earlier: readonly EarlierMark[] = [],
 ): MomentMark<Moment>[] {
-  const marks = moments.map((moment) => ({
+  const markOf = ({ wallMs, fact }: Omit<EarlierMark, 'losesQuorum'>, moment?: Moment) => ({
     moment,
-    wallMs: moment.wallMs,
-    text: factLabel(moment.fact),
-    isFault: moment.fact.lane === 'fault',
-  }));
-  for (const lossMs of quorumLosses(moments)) {
+    wallMs,
+    text: factLabel(fact),
+    isFault: fact.lane === 'fault',
+  });
+  const marks = [...earlier.map((mark) => markOf(mark)), ...moments.map((moment) => markOf(moment, moment))];
+  const earlierLosses = earlier.filter((mark) => mark.losesQuorum).map(({ wallMs }) => wallMs);
+  for (const lossMs of [...earlierLosses, ...quorumLosses(moments)]) {
     const cause = marks.findLast(({ isFault, wallMs }) => isFault && wallMs <= lossMs && lossMs - wallMs <= CAUSE_MS);
     if (cause) cause.text += `: ${visitorTexts().marks.quorumLost}`;
   }
-  const rankOf = ({ moment, isFault }: MomentMark<Moment>): number => (moment === chosen ? 2 : Number(isFault));
+  const rankOf = ({ moment, isFault }: MomentMark<Moment>): number => (chosen && moment === chosen ? 2 : Number(isFault));
   return marks.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -35,6 +35,7 @@ import { CLOCK_PERIOD_MS, Pace } from '../updates/pace.ts';
 import { Recording, type Moment } from '../undo/recording.svelte.ts';
 import { ShownPicture, type DrawnCluster } from './shown-picture.svelte.ts';
 import { startTicker } from '../updates/ticker.ts';
+import { TimelineNotes } from './timeline-notes.ts';
 import type { Awaitable } from './until-next.svelte.ts';
 import { VisitorsView } from './visitors-view.svelte.ts';
 import { UPDATE_INTERVAL_MS, UpdateScheduler } from '../updates/update-scheduler.ts';
@@ -75,6 +76,7 @@ export class LabView {
   readonly work = new LatestWork();
   readonly logs = new LogCounts(this.batched);
   readonly recording = new Recording();
+  readonly notes = new TimelineNotes(this.recording, this.machineList);
   readonly undo = new LazyUndo();
   readonly picture: ShownPicture = new ShownPicture(this);
   readonly #lists = new ClusterLists(this.batched, this.everySecond);
@@ -146,6 +148,7 @@ export class LabView {
       lab.on('raft', ({ term }) => this.clock.until.onTerm(term)),
       lab.on('notice', ({ message, fact }) => {
         if (fact?.what === 'storage-has-room') return;
+        if (fact?.what === 'not-resumed') this.machineList.times.forgetEarlier();
         // A cloud-controller-manager deletes a worker's Node object, so nothing is left to warn about.
         const isCleanedUp = fact?.what === 'taken-away' && fact.role === 'worker' && this.spec?.cloudProvider === 'lab';
         if (!isCleanedUp) this.notify(() => (fact ? labTexts().describeFact(fact, message) : message));
@@ -174,14 +177,16 @@ export class LabView {
     for (const batch of [this.#machineBatch, this.#slowBatch, this.logs.batch]) batch.cancel();
     for (const list of this.#lists.all) list.stop();
     this.#traffic.stop();
+    this.notes.stop();
   }
 
-  /** Clears the view's history, but keeps the cluster's current state. */
+  /** Clears the view's history, but keeps the cluster's current state, and the marks from before a reload. */
   forgetPast(): void {
     // Flush only the lists that have loaded. Any other would look empty, and its objects would later be reported as new.
     for (const list of this.#lists.all) if (list.state === 'watching') list.catchUp();
     this.#flush();
     this.#clearPast(this.lab?.time.now ?? 0);
+    this.notes.write();
   }
 
   #clearPast(sinceMs: number): void {
@@ -211,6 +216,7 @@ export class LabView {
     const restored = this.#restored;
     const page = restored && this.undo.loaded?.pageAt(restored);
     this.#restored = undefined;
+    this.notes.stop();
     this.isRestoring = restored !== undefined && !page?.isBooting;
     if (this.isRestoring) return void this.#followRestore(lab, page);
     this.#startOver(lab);
@@ -234,6 +240,8 @@ export class LabView {
     this.recording.hasBoot = true;
     if (page) {
       this.recording.moments = page.marks;
+      this.recording.earlier = page.earlierMarks;
+      this.machineList.times.continueFrom(page.moment.since);
       this.activity.entries = page.moment.happened;
       // Fill the lists from the recorded moment, because a cluster that is paused or has no quorum can't list its objects.
       restoreLists(this, page.moment);
@@ -248,6 +256,8 @@ export class LabView {
     this.clock.reset(lab.time);
     this.machineList.clear();
     this.#clearPast(0);
+    this.notes.follow(lab);
+    this.recording.hasBoot = this.recording.earlier.length > 0;
     this.faultList.all = lab.faults.list();
     this.visitors.update(lab);
     this.#lists.start(lab, (facts) => this.#report(facts));
@@ -325,7 +335,8 @@ export class LabView {
   }
 
   #flush(): void {
-    this.#report(this.machineList.flush(this.clock.exactMs));
+    this.#report(this.machineList.flush(this.clock.exactMs, this.phase === 'booting'));
+    this.notes.write();
     this.#updateFailover();
     this.work.show();
   }

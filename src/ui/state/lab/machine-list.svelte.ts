@@ -4,6 +4,7 @@ import type { ComponentInfo, MachineInfo } from '#lab';
 import { changedParts, componentOf, withRunningRole } from '#diagnoses';
 import { happenings, type Fact } from '../../model/happenings.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
+import { SinceTimes } from './since-times.ts';
 
 /** Serializes a machine without its etcd member's indexes and revision, which change with every write. */
 const outlineOf = (machine: MachineInfo): string =>
@@ -24,6 +25,7 @@ export class MachineList {
   readonly reports = new SvelteMap<string, MachineInfo>();
   /** When a machine (`name`) or a component (`name/component`) was first seen in its current state, on the lab's wall clock. */
   readonly since = new SvelteMap<string, number>();
+  readonly times = new SinceTimes();
   readonly pending = new KeyedBuffer<MachineInfo>();
 
   /** Buffers a machine's report and returns its previous one. */
@@ -34,12 +36,16 @@ export class MachineList {
   }
 
   /** Applies the buffered reports and returns what has changed. */
-  flush(nowMs: number): Fact[] {
+  flush(nowMs: number, isResuming = false): Fact[] {
+    this.times.advance(nowMs, isResuming);
     return [...this.pending.take()].flatMap(([name, machine]) => {
       const previous = this.reports.get(name);
       this.reports.set(name, machine);
       if (previous && outlineOf(previous) === outlineOf(machine)) return [];
-      for (const part of changedParts(previous, machine)) this.since.set(part, nowMs);
+      for (const part of changedParts(previous, machine)) {
+        const { state } = componentOf(machine, part.slice(name.length + 1)) ?? machine;
+        this.since.set(part, this.times.note(part, state, nowMs));
+      }
       this.items.set(name, { ...machine, components: machine.components.map((each) => this.#withLiveCounters(name, each)) });
       return happenings(previous, machine);
     });

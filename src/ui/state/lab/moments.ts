@@ -38,7 +38,7 @@ export function captureMoment(view: Recordable, phase: Moment['phase']): Omit<Mo
     spec: view.spec,
     machines: [...view.machineList.reports],
     faults: view.faultList.all,
-    since: [...view.machineList.since],
+    since: view.machineList.times.list(),
     happened: view.activity.entries,
     spans: [...view.work.spans],
     decisions: [...view.work.decisions],
@@ -57,7 +57,7 @@ export function restoreMoment(view: Recordable, moment: Moment): void {
   view.activity.entries = moment.happened;
   view.clock.onStatus({ ...view.clock.status, rate: 0, wallMs: moment.wallMs });
   fill(view.machineList.items, moment.machines);
-  fill(view.machineList.since, moment.since);
+  for (const { part, sinceMs } of moment.since) view.machineList.since.set(part, sinceMs);
   fill(view.work.spans, moment.spans);
   fill(view.work.decisions, moment.decisions);
   restoreLists(view, moment);

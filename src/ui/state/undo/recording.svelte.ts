@@ -7,6 +7,8 @@ import type { ClusterSpec } from '#spec';
 import type { NodeObject, PodObject } from '#diagnoses';
 import type { Fact, Happening } from '../../model/happenings.ts';
 import type { LeaseObject } from '../../model/leases.ts';
+import { losesQuorum } from '../../model/quorum-losses.ts';
+import type { StateSince } from '../lab/since-times.ts';
 
 /** The number of moments to keep. The oldest is evicted first. */
 export const MOMENTS_MAX = 50;
@@ -31,7 +33,7 @@ export interface Moment {
   readonly spec: ClusterSpec | undefined;
   readonly machines: Entries<MachineInfo>;
   readonly faults: readonly LabFault[];
-  readonly since: Entries<number>;
+  readonly since: readonly StateSince[];
   readonly happened: readonly Happening[];
   readonly spans: Entries<readonly LabEvents['span'][]>;
   readonly decisions: Entries<LabEvents['span']>;
@@ -40,16 +42,30 @@ export interface Moment {
   readonly leases: RecordedList<LeaseObject>;
 }
 
+/** A mark on the time bar, without the cluster's state. It's all that is left of a moment after a reload. */
+export interface Mark extends Pick<Moment, 'fact' | 'wallMs'> {
+  readonly losesQuorum: boolean;
+}
+
 const objectsOf = ({ pods, nodes, leases }: Moment): number => pods.items.length + nodes.items.length + leases.items.length;
 
 /** One cluster's recorded moments, and the moment that the user has selected on the time bar. */
 export class Recording {
   /** Oldest first. */
   moments = $state.raw<readonly Moment[]>([]);
+  /** The marks from before a reload, oldest first. */
+  earlier = $state.raw<readonly Mark[]>([]);
   /** The moment on screen, or undefined for the live view. */
   shown = $state.raw<Moment | undefined>(undefined);
   /** Whether the end of this cluster's boot has been recorded. */
   hasBoot = false;
+  onChange: (() => void) | undefined;
+  /** The latest marks, oldest first. */
+  readonly marks: readonly Mark[] = $derived.by(() => {
+    const losses = losesQuorum(this.moments);
+    const recorded = this.moments.map(({ fact, wallMs }, at) => ({ fact, wallMs, losesQuorum: losses[at]! }));
+    return [...this.earlier, ...recorded].slice(-MOMENTS_MAX);
+  });
 
   show(moment: Moment | undefined): void {
     this.shown = moment;
@@ -66,6 +82,7 @@ export class Recording {
       objects -= objectsOf(each);
       return false;
     });
+    this.onChange?.();
   }
 
   clear(): void {

@@ -8,7 +8,7 @@ import { reasonOf } from '#texts/reason-of.ts';
 import { textOf, type Translatable } from '#texts/text-of.ts';
 import type { Fact } from '../../model/happenings.ts';
 import { clockText } from '../../model/lab-clock.ts';
-import type { Moment, Recording } from './recording.svelte.ts';
+import type { Mark, Moment, Recording } from './recording.svelte.ts';
 import { History, type NoSnapshot, type Step } from './history.svelte.ts';
 
 export interface UndoView {
@@ -22,6 +22,7 @@ export interface UndoView {
 export interface ShownPage {
   readonly moment: Omit<Moment, 'fact'>;
   readonly marks: readonly Moment[];
+  readonly earlierMarks: readonly Mark[];
   readonly isBooting: boolean;
 }
 
@@ -160,7 +161,7 @@ export class Undo {
     const newest = snapshots.at(-1);
     if (newest && !this.snapshots.some(({ id }) => id === newest.id)) {
       const moment = { ...this.#view.captureMoment(phase === 'failed' ? phase : 'ready'), wallMs: newest.wallMs };
-      pages.set(newest.id, { moment, marks: recording.moments, isBooting: phase === 'booting' });
+      pages.set(newest.id, { moment, marks: recording.moments, earlierMarks: recording.earlier, isBooting: phase === 'booting' });
     }
     for (const id of pages.keys()) if (!snapshots.some((each) => each.id === id)) pages.delete(id);
     this.snapshots = snapshots;

@@ -149,6 +149,18 @@ test('a restore cuts the record back and drops a target that is gone', async () 
   expect(lab.time.now - periods()[0]!.toMs).toBeLessThan(3_000);
 });
 
+test('a restore brings back an outage that an earlier restore took away', async () => {
+  await start({ name: 'shop' });
+  await simulation.run(3_000);
+  const before = await settle(lab.snapshots.take());
+  await settle(lab.faults.begin('isolate', { machine: 'worker-3' }));
+  await simulation.run(6_000);
+  const during = await settle(lab.snapshots.take());
+  await settle(lab.snapshots.restore(before.id));
+  await settle(lab.snapshots.restore(during.id));
+  expect([states(), marks()]).toEqual([['ok', 'partial'], ['isolate worker-3']]);
+});
+
 test('with a Local traffic policy, a node is used again when it comes back', async () => {
   await sh(`kubectl patch service shop -p '{"spec":{"type":"NodePort","externalTrafficPolicy":"Local"}}' && sleep 2`);
   await start({ name: 'shop' });

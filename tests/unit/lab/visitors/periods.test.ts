@@ -1,6 +1,6 @@
 /** The periods that rounds of attempts make. */
 import { expect, test } from 'vitest';
-import { cutAt, periodsOf, withRound, type Stretch } from '../../../../src/lab/visitors/periods.ts';
+import { periodsOf, withRound, type Stretch } from '../../../../src/lab/visitors/periods.ts';
 
 const ATTEMPTS = { '.': {}, x: { error: 'timeout' }, '?': { error: 'HTTP 500', isUncertain: true } } as const;
 
@@ -39,6 +39,10 @@ test('a period has the counts and the most frequent error', () => {
   ]);
 });
 
-test('a cut removes what came later', () => {
-  expect(summary(cutAt(stretchesOf('.*5 x*10 .*5'), 8_000))).toBe('ok 5, failing 3');
+test('an interruption leaves a gap, however short it is, and failures by chance are not joined across it', () => {
+  const stretches = withRound(stretchesOf('?*3'), { wallMs: 2_000, attempts: [ATTEMPTS['?']] }, true);
+  expect(periodsOf(stretches)).toMatchObject([
+    { fromMs: 0, toMs: 2_000, isBeforeGap: true },
+    { fromMs: 2_000, isAfterGap: true },
+  ]);
 });

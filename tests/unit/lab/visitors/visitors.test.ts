@@ -2,13 +2,14 @@
 // @covers src/lab/visitors/marks.ts
 // @covers src/lab/visitors/recording.ts
 // @covers src/lab/visitors/targets.ts
-import { expect, test } from 'vitest';
+// @covers src/lab/visitors/timeline.ts
+import { expect, test, vi } from 'vitest';
 import type { visits } from '#contracts';
-import { memoryStore, type Lab } from '#lab';
+import { internalsOf, memoryStore, type Lab } from '#lab';
 import { openFake } from '../fake-data-centre.ts';
 import { flushPromises } from '../flush-promises.ts';
 
-async function openVisited(store = memoryStore()) {
+async function openVisited(store = memoryStore(), storage: Lab['storage'] = 'indexeddb') {
   const listeners: ((report: visits.Report) => void)[] = [];
   const calls = {
     planVisits: async (targets: visits.Target[]) => ({ visits: targets.map((target) => ({ target, route: {} })), nodes: [] }),
@@ -16,6 +17,7 @@ async function openVisited(store = memoryStore()) {
   };
   const { lab, dataCentre } = await openFake({
     store,
+    storage,
     prepare(center) {
       const { powerOn } = center;
       center.powerOn = async (...args) => Object.assign(await powerOn(...args), calls);
@@ -115,4 +117,81 @@ test('signals and restarts are marked in order', async () => {
     { what: 'power-off', isEnd: false, machine: 'control-plane' },
     { what: 'power-off', isEnd: true, machine: 'control-plane' },
   ]);
+});
+
+const FAILED = { error: 'timeout' };
+const periodsOf = (lab: Lab) => lab.visitors.record().visits[0]!.periods;
+
+/** Stores a lab whose Service has been down for four seconds. */
+async function storeOutage(storage?: Lab['storage']) {
+  const store = memoryStore();
+  const { lab, report } = await openVisited(store, storage);
+  await lab.visitors.start({ name: 'web' });
+  await lab.machines.kill('worker-1', 'kubelet');
+  internalsOf(lab).timeline.notes = { marks: ['a mark'] };
+  for (const wallMs of [1_000, 5_000]) report('web', wallMs, FAILED);
+  await flushPromises();
+  lab.close();
+  return store;
+}
+
+test('two reloads keep the periods, the marks and the notes, and each leaves a gap', async () => {
+  const store = await storeOutage();
+  const second = await openVisited(store);
+  expect(periodsOf(second.lab)).toEqual([
+    { fromMs: 1_000, toMs: 5_000, state: 'failing', attempts: 2, failures: 2, error: 'timeout', isBeforeGap: true },
+  ]);
+  for (const wallMs of [6_000, 8_000]) second.report('web', wallMs, FAILED);
+  await flushPromises();
+  second.lab.close();
+
+  const { lab, report } = await openVisited(store);
+  report('web', 9_000, {});
+  expect(periodsOf(lab).map(({ state, fromMs, toMs }) => `${state} ${fromMs} ${toMs}`)).toEqual([
+    'failing 1000 5000',
+    'failing 6000 8000',
+    'ok 9000 9000',
+  ]);
+  expect(lab.visitors.record().marks).toMatchObject([{ what: 'kill' }]);
+  expect(internalsOf(lab).timeline.notes).toEqual({ marks: ['a mark'] });
+});
+
+test.each([
+  ['is missing', () => ({ timeline: undefined })],
+  ['is damaged', (text: string) => ({ timeline: text.replace('"stretches":[', '"stretches":[7,') })],
+  ['is not a text', () => ({ timeline: { visits: 7 } as unknown as string })],
+  ['has a later format', (text: string) => ({ timeline: text.replace('1', '2') })],
+  ['is left from another cluster', () => ({ createdWallMs: 7 })],
+])('a cluster whose timeline %s opens with the earlier time unmeasured', async (_, change) => {
+  const store = await storeOutage();
+  const stored = (await store.load())!;
+  await store.save({ ...stored, ...change(stored.timeline!) });
+  const { lab, report } = await openVisited(store);
+  report('web', 9_000, {});
+  expect(periodsOf(lab)).toMatchObject([{ state: 'ok', isAfterGap: true }]);
+  expect(internalsOf(lab).timeline.notes).toBeUndefined();
+});
+
+test('a reset deletes the timeline, and a lab in memory stores none', async () => {
+  const store = await storeOutage();
+  await (await openVisited(store)).lab.reset();
+  expect((await store.load())!.timeline).toBeUndefined();
+  expect((await (await storeOutage('memory')).load())!.timeline).toBeUndefined();
+});
+
+test('visits that succeed cause no writes, and a long outage few', async () => {
+  const store = memoryStore();
+  const { lab, report } = await openVisited(store);
+  await lab.visitors.start({ name: 'web' });
+  const save = vi.spyOn(store, 'save');
+  async function visit(fromSecond: number, attempt: visits.Attempt): Promise<void> {
+    for (let second = fromSecond; second < fromSecond + 400; second++) {
+      report('web', second * 1_000, attempt);
+      await flushPromises();
+    }
+  }
+  await visit(0, {});
+  expect(save).toHaveBeenCalledTimes(1);
+  await visit(400, FAILED);
+  expect(save.mock.calls.length).toBeLessThan(50);
 });

@@ -36,7 +36,7 @@
     const cards = names.flatMap((name) => boxes.boxes.get(name) ?? []);
     const all = names.flatMap((name) => {
       const card = boxes.boxes.get(name);
-      const pods = lab.pods.all.filter(({ spec }) => spec.nodeName === name);
+      const pods = lab.drawn.pods.all.filter(({ spec }) => spec.nodeName === name);
       const serving = servingOf([visit], pods, isUp(lab.machines.get(name)!));
       const path = card && serving && visitorPath(origin, card, cards);
       return path ? { ...path, serving } : [];

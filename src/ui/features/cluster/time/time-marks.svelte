@@ -1,4 +1,4 @@
-<!-- The timeline's marks. A click shows the cluster as it was. They're one tab stop, and arrow keys also reach those without a label. -->
+<!-- The timeline's marks. A click shows the cluster as it was. They're one tab stop, and arrow keys also reach those without a label. A mark from before a reload is only a label. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { timeTexts } from '#texts/en/time.ts';
@@ -12,6 +12,7 @@
   const views = getViews();
   const { recording } = views.lab;
   let strip: HTMLElement;
+  const lastMoment = $derived(labels.findLast(({ mark }) => mark.moment)?.mark.moment);
 
   async function move(event: KeyboardEvent, from: Moment): Promise<void> {
     const { moments } = recording;
@@ -25,17 +26,31 @@
   }
 </script>
 
-<div role="radiogroup" aria-label={timeTexts().marks} bind:this={strip}>
-  {#each labels as { mark: { moment, isFault }, texts, leftPx, widthPx, isBefore } (moment)}
+{#each labels.filter(({ mark }) => !mark.moment) as { mark: { wallMs, isFault }, texts, leftPx, widthPx, isBefore }, at (at)}
+  <p
+    class="mark"
+    class:fault={isFault}
+    class:before={isBefore}
+    title={`${clockText(wallMs)} ${texts.join('\n')}\n${timeTexts().onlyMarkKept}`}
+    style:left="{leftPx}px"
+    style:width="{widthPx}px"
+  >
+    <span class="visually-hidden">{clockText(wallMs)}</span> <span class="truncated">{texts[0]}</span>
+  </p>
+{/each}
+<div role="radiogroup" aria-label={timeTexts().marks} hidden={!lastMoment} bind:this={strip}>
+  {#each labels.filter(({ mark }) => mark.moment) as { mark, texts, leftPx, widthPx, isBefore } (mark.moment)}
+    {@const moment = mark.moment!}
     <button
+      class="mark"
       type="button"
       role="radio"
-      class:fault={isFault}
+      class:fault={mark.isFault}
       class:before={isBefore}
       aria-checked={moment === recording.shown}
       aria-label="{clockText(moment.wallMs)} {texts[0]}"
       title="{clockText(moment.wallMs)} {texts.join('\n')}"
-      tabindex={moment === (recording.shown ?? labels.at(-1)?.mark.moment) ? 0 : -1}
+      tabindex={moment === (recording.shown ?? lastMoment) ? 0 : -1}
       disabled={!views.parameters.panels.includes('map')}
       style:left="{leftPx}px"
       style:width="{widthPx}px"
@@ -46,7 +61,7 @@
 </div>
 
 <style>
-  button {
+  .mark {
     position: absolute;
     inset-block: 2px 0;
     display: flex;

@@ -23,9 +23,9 @@
   const record = $derived(hasLanes ? lab.visitors.record : undefined);
   const nowMs = $derived(record ? lab.nowMs : Math.ceil(lab.nowMs / MOVES_EVERY_MS) * MOVES_EVERY_MS);
   const hasMarks = $derived(mayLookBack(views) && !isWelcoming(views));
-  const all = $derived(hasMarks ? momentMarks(recording.moments, recording.shown) : []);
+  const all = $derived(hasMarks ? momentMarks(recording.moments, recording.shown, recording.earlier) : []);
   const shown = $derived(windowOf(record ?? { visits: [], changes: [], marks: all }, nowMs, recording.shown?.wallMs));
-  const marks = $derived(all.filter(({ wallMs, moment }) => wallMs >= shown.fromMs || moment === recording.shown));
+  const marks = $derived(all.filter(({ wallMs, moment }) => wallMs >= shown.fromMs || (moment && moment === recording.shown)));
   const labels = $derived(placeLabels(marks, shown, widthPx, messagePx));
   const length = $derived(visitorTexts().strip.window((shown.toMs - shown.fromMs) / MINUTE_MS));
 </script>

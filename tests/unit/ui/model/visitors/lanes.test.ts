@@ -32,7 +32,50 @@ it.each([
 it('claims nothing about the present once the reports have stopped', () => {
   const { changes, shown } = laneOf('ok 60', 60_000);
   expect(verdictText(verdictOf(changes, shown))).toBe('Not measured');
-  expect(segmentsOf(changes, shown, { kind: 'changes', widthPx: 800, hidesCause: false })).toMatchObject([{ start: 0, length: 0.5 }]);
+  expect(segmentsOf(changes, shown, { kind: 'changes', widthPx: 800, hidesCause: false })).toMatchObject([
+    { state: 'ok', start: 0, length: 0.5 },
+    { state: 'unmeasured', start: 0.5, length: 0.5, label: 'not measured', description: '60 s: not measured.' },
+  ]);
+});
+
+/** Reads runs such as `failing 50, gap 3, ok 6`. */
+function laneWithGaps(text: string) {
+  const { changes, shown } = laneOf(text.replaceAll('gap', 'ok'));
+  const isGap = text.split(', ').map((run) => run.startsWith('gap'));
+  const flagged = changes.map((period, at) => ({
+    ...period,
+    ...(isGap[at - 1] && { isAfterGap: true as const }),
+    ...(isGap[at + 1] && { isBeforeGap: true as const }),
+  }));
+  return { changes: flagged.filter((_, at) => !isGap[at]), shown };
+}
+
+it.each([
+  ['ok 60, gap 2', 'Not measured'],
+  ['failing 60, gap 2', 'Not measured'],
+  ['ok 60, gap 2, ok 20', 'Up for 20 s'],
+  ['gap 60, ok 20', 'Up for 20 s'],
+  ['ok 60, gap 2, ok 130', 'No outage'],
+  ['ok 9, failing 50, gap 30, failing 8', 'Down for ≥ 58 s'],
+  ['ok 9, failing 50, gap 30, failing 8, gap 5, failing 2, ok 9', 'Back after ≥ 60 s'],
+  ['ok 9, failing 50, gap 30, ok 9', 'Back after ≥ 50 s'],
+  ['ok 9, gap 30, partial 7', 'Partly failing for ≥ 7 s'],
+  ['ok 9, failing 50, ok 9, gap 30, ok 9', 'Back after 50 s'],
+])('counts only what was measured in "%s"', (runs, verdict) => {
+  const { changes, shown } = laneWithGaps(runs);
+  expect(verdictText(verdictOf(changes, shown))).toBe(verdict);
+});
+
+it('draws all time without a measurement as such', () => {
+  const { changes, shown } = laneWithGaps('ok 30, gap 30, failing 20, gap 2');
+  const segments = segmentsOf(changes, shown, { kind: 'changes', widthPx: 800, hidesCause: false });
+  expect(segments.map(({ state, length }) => `${state} ${Math.round(length * 120)}`)).toEqual([
+    'unmeasured 38',
+    'ok 30',
+    'unmeasured 30',
+    'failing 20',
+    'unmeasured 2',
+  ]);
 });
 
 it.each([

@@ -56,5 +56,7 @@ it('gives a fault its label before a later election, and the chosen moment befor
   const labelsWith = (chosen?: (typeof moments)[number]) =>
     placeLabels(momentMarks(moments, chosen), SHOWN, 500).map(({ mark }) => mark.text);
   expect(labelsWith()).toEqual(['cp-2 is off: quorum lost']);
+  const earlier = [{ wallMs: 60_000, fact: fault('cp-3'), losesQuorum: true }];
+  expect(momentMarks([], undefined, earlier)).toEqual([{ wallMs: 60_000, text: 'cp-3 is off: quorum lost', isFault: true }]);
   expect(labelsWith(moments[2])).toEqual(['cp-3 is the etcd leader']);
 });

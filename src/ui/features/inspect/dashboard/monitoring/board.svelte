@@ -33,7 +33,7 @@
   const scrape = $derived(Math.floor(lab.nowMs / SCRAPE_MS));
   const isSeen = $derived(lab.nowMs > 0 && widthPx > 0 && lab.pace.isInView && !document.hidden);
   const marks = $derived(
-    lab.recording.moments
+    lab.recording.marks
       .filter(({ fact, wallMs }) => (fact.lane === 'fault' || fact.lane === 'election') && wallMs >= (reading?.clock.fromMs ?? 0))
       .map(({ fact, wallMs }) => ({ wallMs, label: factLabel(fact), isFault: fact.lane === 'fault' && !fact.isOver })),
   );
