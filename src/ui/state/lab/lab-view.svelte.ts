@@ -248,6 +248,7 @@ export class LabView {
     }
     for (const machine of machines) this.machineList.buffer(machine);
     this.#flush();
+    this.notes.save();
     this.#waitForBoot(ready);
   }
 

@@ -23,10 +23,7 @@ export class TimelineNotes {
     private readonly recording: Recording,
     private readonly machineList: MachineList,
   ) {
-    recording.onChange = () => {
-      this.write();
-      this.#timeline?.saveSoon();
-    };
+    recording.onChange = () => this.save();
   }
 
   /** Shows the notes of the lab's current cluster, and writes to that cluster from now on. */
@@ -42,6 +39,12 @@ export class TimelineNotes {
     this.#timeline = undefined;
   }
 
+  save(): void {
+    this.write();
+    this.#timeline?.saveSoon();
+  }
+
+  /** Updates the notes for the lab's next save, without causing one. */
   write(): void {
     if (!this.#timeline) return;
     this.#timeline.notes = { marks: this.recording.marks, since: this.machineList.times.list() } satisfies Notes;

@@ -60,6 +60,19 @@ test('a reload keeps the timeline of the Lab', STORY, async () => {
     expect(await seriousViolations(page)).toEqual([]);
   });
 
+  await step('an undone fault stays undone, and the earlier marks stay', async () => {
+    await page.getByRole('button', { name: 'Power off', exact: true }).click();
+    await verdict(tab, 'visits', 'Down for');
+    await page.getByRole('button', { name: /^Undo/ }).first().click();
+    await verdict(tab, 'visits', /Up for|No outage/);
+    await expect.poll(() => timeline(tab).innerText()).not.toContain('worker-1 is off');
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await reload(tab);
+    await verdict(tab, 'visits', 'Up for');
+    expect(await timeline(tab).innerText()).toContain('control-plane is off');
+    expect(await timeline(tab).innerText()).not.toContain('worker-1 is off');
+  });
+
   await step('another cluster has none of it', async () => {
     await page.evaluate(() => lab.reset());
     await reload(tab);
