@@ -47,7 +47,7 @@ test('visitors begin with the step that names their Service, and follow the lear
   expect(statesIn(tab), 'the lesson says that a broken release costs nothing').toEqual(before);
 });
 
-test('a lesson that opens at a later step has the earlier record, and a reload keeps the visitors', async () => {
+test('a lesson that opens at a later step has the earlier record, and a reload keeps it', async () => {
   const device = { storage: new FakeDevice(), keepsAttempts: true };
   let tab = await visit(device, undefined, false);
   onTestFinished(() => tab.lab.close());
@@ -59,7 +59,10 @@ test('a lesson that opens at a later step has the earlier record, and a reload k
   await tab.lab.lessons.list();
   await tab.settle(tab.course().resume('lose-quorum'));
   await tab.advance(10_000);
-  expect(statesIn(tab)).toEqual([['ok']]);
+  expect(tab.lab.visitors.record().visits[0]!.periods).toMatchObject([
+    { state: 'ok', isBeforeGap: true },
+    { state: 'ok', isAfterGap: true },
+  ]);
   expect(tab.lab.visitors.record().changes.at(-1)?.state).toBe('failing');
 });
 

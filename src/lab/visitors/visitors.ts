@@ -36,6 +36,8 @@ export class Measurement {
   #generation = 0;
   /** Set from a restore until the targets have been looked up in the restored cluster. */
   #isRestored = false;
+  /** Whether the workstation has had the plan since it last lost power. */
+  #isSending = false;
   #stopWatchingMachines: (() => void) | undefined;
 
   /** `ready` returns the promise of the cluster's latest boot, and `isSwitching` whether it's being suspended or replaced. */
@@ -50,7 +52,8 @@ export class Measurement {
       if (name !== parts.power.workstationName) return;
       this.#calls++;
       // Lab time stands still while the whole cluster is suspended or restored, so only the workstation's own power cut leaves a gap.
-      if (this.plan && !this.isSwitching()) this.#recording.interrupt(this.#targets);
+      if (this.#isSending && !this.isSwitching()) this.#recording.interrupt(this.#targets);
+      this.#isSending = false;
     });
     power.onSignal.add((machine, component, signal) => {
       const { marks } = this.#recording;
@@ -145,6 +148,7 @@ export class Measurement {
     if (plan) this.#send();
     else {
       this.#calls++;
+      this.#isSending = false;
       this.#isRestored = false;
       this.#stopMarking();
       this.#recording = new Recording();
@@ -170,6 +174,7 @@ export class Measurement {
     const sending = power.running
       .get(power.workstationName)
       ?.sendVisits?.(plan, (report) => void (call === this.#calls && this.#take(report)));
+    this.#isSending = sending !== undefined;
     sending?.catch((error: unknown) => {
       if (call === this.#calls) events.emit('error', { message: `the visitors have stopped: ${errorMessage(error)}` });
     });

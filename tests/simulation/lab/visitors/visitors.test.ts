@@ -62,9 +62,10 @@ test('without a control plane the shop keeps serving, even after the workstation
   await powerOff((await lab.machines.list()).find(({ roles }) => roles.includes('control-plane'))!.name);
   await settle(lab.machines.restart('workstation'));
   await simulation.run(15_000);
-  expect(states()).toEqual(['ok']);
-  expect(lab.time.now - periods()[0]!.toMs).toBeLessThan(3_000);
-  expect(states(lab.visitors.record().changes)).toEqual(['ok', 'failing']);
+  // Nothing was measured during the restart.
+  expect(states()).toEqual(['ok', 'ok']);
+  expect(lab.time.now - periods()[1]!.toMs).toBeLessThan(3_000);
+  expect(states(lab.visitors.record().changes)).toEqual(['ok', 'failing', 'failing']);
 });
 
 test('a drain and a rollout of the shop are marked and cost at most a moment', async () => {

@@ -172,6 +172,16 @@ test.each([
   expect(internalsOf(lab).timeline.notes).toBeUndefined();
 });
 
+test('a power cut of the workstation leaves a gap, however short it is', async () => {
+  const { lab, report } = await openVisited();
+  await lab.visitors.start({ name: 'web' });
+  report('web', 1_000, {});
+  await lab.machines.restart('workstation');
+  await flushPromises();
+  report('web', 3_000, {});
+  expect(periodsOf(lab)).toMatchObject([{ toMs: 1_000 }, { fromMs: 3_000, isAfterGap: true }]);
+});
+
 test('a reset deletes the timeline, and a lab in memory stores none', async () => {
   const store = await storeOutage();
   await (await openVisited(store)).lab.reset();
