@@ -65,7 +65,7 @@ test('without a control plane the shop keeps serving, even after the workstation
   // Nothing was measured during the restart.
   expect(states()).toEqual(['ok', 'ok']);
   expect(lab.time.now - periods()[1]!.toMs).toBeLessThan(3_000);
-  expect(states(lab.visitors.record().changes)).toEqual(['ok', 'failing', 'failing']);
+  expect(states(lab.visitors.record().changes)).toEqual(['ok', 'failing']);
 });
 
 test('a drain and a rollout of the shop are marked and cost at most a moment', async () => {
