@@ -1,5 +1,5 @@
 # Runs the full suite in shards on Debian, and the README's test command on Windows and macOS. Once a week and for a release's tag, it's
-# the long run.
+# the long run. A fork runs them only for a pull request, a release or on request, so that syncing a teacher's fork doesn't.
 name: Test
 
 on:
@@ -20,6 +20,7 @@ concurrency:
 
 jobs:
   full:
+    if: ${{ !github.event.repository.fork || github.event_name == 'pull_request' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
     runs-on: ubuntu-latest
     # Ubuntu has the browsers only as snaps.
     container:
@@ -51,7 +52,7 @@ jobs:
 
   test:
     # The tests are known to pass only on Linux, so these systems don't decide a release.
-    if: github.ref_type != 'tag'
+    if: github.ref_type != 'tag' && (!github.event.repository.fork || github.event_name == 'pull_request' || github.event_name == 'workflow_dispatch')
     runs-on: ${{ matrix.system }}
     timeout-minutes: 30
     strategy:

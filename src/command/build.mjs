@@ -77,7 +77,7 @@ export async function build(args, lab) {
   if (values.pages && withoutPages)
     throw new UsageError(`--pages works with the formats site and zip. Build ${withoutPages} without it, since that holds only the lab.`);
 
-  const read = await readCourse(...locateCourse(positionals[0], values));
+  const read = await readCourse(...locateCourse(positionals[0], { ...values, isBuild: true }));
   const found = values.pages ? withScenarios(read) : withoutScenarios(read);
   const { problems, warnings, steps, unreadable } = await readContent(found);
   if (problems.length > 0) throw new CourseError(problems);
@@ -95,7 +95,7 @@ export async function build(args, lab) {
   warnings.push(...(pages?.warnings ?? []));
   const teacherFiles =
     formats.includes('zip') || formats.includes('scorm')
-      ? readTeacherFiles(join(out, labFolder), values.tracked ?? (Boolean(values.pages) && found.isCheckout), (warning) =>
+      ? readTeacherFiles(join(out, labFolder), course.scan, values.tracked ?? (Boolean(values.pages) && found.isCheckout), (warning) =>
           warnings.push(warning),
         )
       : undefined;

@@ -145,6 +145,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'texts',
     'authoring/texts',
     'containerd/oci',
+    'stdlib/zip',
   ],
   'authoring/disk': [],
   'authoring/check-course': [],

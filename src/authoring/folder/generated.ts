@@ -6,6 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { BUILD_RECORD } from './output-folder.ts';
 import { isMarkdown, optionalText } from './paths.ts';
+import { isZip } from './secrets.ts';
 
 export const OWN_OUTPUT = 'output of tabernetes build';
 export const GENERATED_SITE = 'output of a site generator';
@@ -53,6 +54,6 @@ export function whyFileGenerated(path: string, bytes: Buffer): string | undefine
   // tooling, and can reveal a path on their disk.
   const installsUs = /^package(-lock)?\.json$/.test(basename(path)) && /"tabernetes": *"(file:|git\+|https?:)/.test(String(bytes));
   if (installsUs || /^tabernetes(-\d.*)?\.tgz$/.test(basename(path))) return 'the tabernetes package';
-  const isZip = bytes.toString('latin1', 0, 4) === 'PK\x03\x04' && bytes.includes('tabernetes-lab.js');
-  return isZip || (/\.html?$/i.test(path) && bytes.includes('id="packed-workers"')) ? OWN_OUTPUT : undefined;
+  const isSiteZip = isZip(bytes) && bytes.includes('tabernetes-lab.js');
+  return isSiteZip || (/\.html?$/i.test(path) && bytes.includes('id="packed-workers"')) ? OWN_OUTPUT : undefined;
 }

@@ -8,8 +8,9 @@ import { CourseError } from './course-error.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
 import { textOf } from './paths.ts';
 import { whyPrivate } from './private-files.ts';
-import { readAllowed, type Scan } from './scan.ts';
+import { hiddenPagesOf, readAllowed, type Scan } from './scan.ts';
 
+export const ANSWERS = 'lesson or task';
 export const UNUSED_MEDIA = 'picture, video or slides that no command uses';
 const LARGEST_SHOWN = 5;
 const ADVICE = 'Name a smaller folder with --files, or use "files.exclude" in course.yaml.';
@@ -51,7 +52,7 @@ export function whyAnswers(scan: Scan, path: string, bytes: Buffer): string | un
   if (!/\.(mdx?|markdown)\b/i.test(path)) return undefined;
   const original = originalOf(path) === path ? undefined : readAllowed(scan, originalOf(path));
   const texts = (original ? [original, bytes] : [bytes]).map(textOf);
-  if (texts.some(kindOf)) return 'lesson or task';
+  if (texts.some(kindOf)) return ANSWERS;
   return texts.some(isDamaged) ? 'damaged lesson or task' : undefined;
 }
 
@@ -70,7 +71,7 @@ export function readHome(
   // A pattern such as `config/*.env` names files, but a folder or `config/*` doesn't.
   const isNamed = matcherOf(include.filter((pattern) => /\.\w+$/.test(pattern) && pattern.includes('*')));
   for (const [path, { source, isListed }] of scan.files) {
-    if (content.sources.has(source)) scan.leftOut.set(path, 'lesson or task');
+    if (content.sources.has(source)) scan.leftOut.set(path, ANSWERS);
     else if (!isIncluded(path)) scan.leftOut.set(path, `not included in ${COURSE_FILE}`);
     else if (settings.includes(source) && !isListed) scan.leftOut.set(path, "the course's settings");
   }
@@ -87,7 +88,7 @@ export function readHome(
   }
   const candidates = [...scan.files].filter(([path]) => !scan.leftOut.has(path));
   for (const [path] of candidates) if (!isMedia(path)) add(path);
-  const isUnused = unusedMediaTest([...home, ...content.files]);
+  const isUnused = unusedMediaTest([...home, ...content.files], hiddenPagesOf(scan));
   for (const [path, { isListed, sizeBytes }] of candidates.filter(([path]) => isMedia(path)))
     if (!isListed && isUnused(path, sizeBytes)) scan.leftOut.set(path, UNUSED_MEDIA);
     else add(path);

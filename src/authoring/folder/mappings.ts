@@ -13,14 +13,14 @@ import { chartRepositoryOf } from './chart-repository.ts';
 import type { Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { OWN_OUTPUT } from './generated.ts';
-import { executablesIn, matcherOf, sizeText, UNUSED_MEDIA, whyAnswers } from './home.ts';
+import { ANSWERS, executablesIn, matcherOf, sizeText, UNUSED_MEDIA, whyAnswers } from './home.ts';
 import { hashOf } from './identity.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
 import { keepUsed, mentionsIn, type Mentions } from './named-files.ts';
 import { labFolderIn } from './output-folder.ts';
 import { isAtOrIn, isFolder, pathInside, realPath } from './paths.ts';
 import { whyPrivate } from './private-files.ts';
-import { leaveOut, readAllowed, scanFolder, type Scan, type ScanOptions } from './scan.ts';
+import { hiddenPagesOf, leaveOut, readAllowed, scanFolder, type Scan, type ScanOptions } from './scan.ts';
 import { UNTRACKED } from './tracking.ts';
 
 const MAPPED = `mapped in ${COURSE_FILE}`;
@@ -36,6 +36,8 @@ export interface MappedSource extends MappedUrl {
   readonly sources: ReadonlyMap<string, boolean>;
   /** Why each path was left out. The paths are relative to the course's folder. */
   readonly leftOut: ReadonlyMap<string, string>;
+  /** Those of `leftOut` that the author hid. */
+  readonly hidden: readonly string[];
   readonly warnings: readonly Problem[];
 }
 
@@ -45,12 +47,13 @@ export interface Place extends Pick<ScanOptions, 'out' | 'onFolder' | 'tracking'
   readonly file: CourseFile;
   /** Whether `--tracked` or `--pages` is given. */
   readonly isTrackedOnly: boolean;
+  readonly isBuild: boolean;
 }
 
 interface Context extends Place {
   readonly content: Content;
   readonly mentions: readonly Mentions[];
-  /** Removes what course.yaml and the options leave out of a mapped folder. */
+  /** Removes what course.yaml and the options leave out of a mapped folder, and what its author hid. */
   readonly dropExcluded: (scan: Scan, root: string) => void;
 }
 
@@ -109,7 +112,7 @@ function scanMapped(context: Context, full: string, root: string): Scan {
     onFolder?.(root);
     const facts = { isListed: listed.has(basename(full)), isTracked: tracking.isTracked(full) };
     const found = { source: full, sizeBytes: statSync(full).size, isExecutable: false, ...facts, isUsed: facts.isTracked };
-    return { files: new Map([[basename(full), found]]), leftOut: new Map(), sharedOutputs: [], tracking };
+    return { files: new Map([[basename(full), found]]), leftOut: new Map(), hidden: new Map(), sharedOutputs: [], tracking };
   }
   const scan = scanFolder(root, { top: folder, listed, tracking, out, onFolder });
   if (context.isTrackedOnly) preferTracked(scan, '.');
@@ -123,9 +126,7 @@ function readFiles(context: Context, scan: Scan): Map<string, Uint8Array> {
   for (const [path, { source }] of scan.files) {
     const bytes = readAllowed(scan, path);
     if (!bytes) continue;
-    const reason = context.content.sources.has(source)
-      ? 'lesson or task'
-      : (whyAnswers(scan, path, bytes) ?? whyPrivate(scan, path, bytes));
+    const reason = context.content.sources.has(source) ? ANSWERS : (whyAnswers(scan, path, bytes) ?? whyPrivate(scan, path, bytes));
     if (reason) scan.leftOut.set(path, reason);
     else files.set(path, bytes);
   }
@@ -133,7 +134,7 @@ function readFiles(context: Context, scan: Scan): Map<string, Uint8Array> {
 }
 
 function withoutUnusedMedia(files: ReadonlyMap<string, Uint8Array>, scan: Scan): Map<string, Uint8Array> {
-  const isUnused = unusedMediaTest(files);
+  const isUnused = unusedMediaTest(files, hiddenPagesOf(scan));
   const kept = new Map(files);
   for (const [path, bytes] of files) {
     if (!isMedia(path) || scan.files.get(path)!.isListed || !isUnused(path, bytes.length)) continue;
@@ -164,7 +165,7 @@ function readSource(context: Context, mapped: MappedUrl): MappedSource {
   const scan = scanMapped(context, full, root);
   const files = readFiles(context, scan);
   const nameOf = (each: string): string => posix.join(pathInside(context.folder, root)!, each);
-  if (files.size === 0) {
+  if (files.size === 0 && scan.hidden.size === 0) {
     const [name, reason] = [...scan.leftOut].at(-1) ?? ['', 'empty'];
     throw new CourseError(`"${nameOf(name)}" is left out (${reason}), so there's nothing to publish. See "files.include"`);
   }
@@ -177,13 +178,13 @@ function readSource(context: Context, mapped: MappedUrl): MappedSource {
     const isGit = !/^(https?|oci):/i.test(written) || /\.git\/?$/.test(written) || (GIT_HOST.test(url) && !/\/raw\//.test(url));
     if (isGit || !NOT_GIT.test(url)) published.push(...publish('git', url, withoutUnusedMedia(files, scan), scan));
     if (!isGit) published.push(...publish('charts', url, chartRepositoryOf({ root, files, warn, used }), scan));
-    if (published.length === 0)
+    if (published.length === 0 && files.size > 0)
       throw new CourseError(`"${path}" has no index.yaml, packed chart or Chart.yaml. If it's a Git repository, end its URL in .git`);
   }
   const leftOut = new Map([...scan.leftOut].filter(([each]) => !/^\.git\/?$/.test(each)).map(([each, reason]) => [nameOf(each), reason]));
   const paths = new Set([...published.flatMap((each) => (each.kind === 'charts' ? [] : Object.keys(each.files))), ...used]);
   const sources = new Map(Array.from(paths, (each) => [nameOf(each), scan.files.get(each)!.isTracked]));
-  return { ...mapped, published, sources, leftOut, warnings };
+  return { ...mapped, published, sources, leftOut, hidden: [...scan.hidden.keys()].map(nameOf), warnings };
 }
 
 /** Reads every mapping. Throws CourseError with each mistake at its line of course.yaml. */

@@ -24,10 +24,14 @@ const wordsOf = (text: string): string[] => text.split(/[\s/\\"'`=@:;,()<>[\]?#|
 
 /**
  * Returns a test for media files that the learner's commands don't need. Such a file isn't mentioned in any command, manifest or source
- * file in `files`, and is either linked from a page or large.
+ * file in `files`, and is either linked from a page or large. `hiddenPages` are the texts of pages that aren't published.
  */
-export function unusedMediaTest(files: Iterable<readonly [string, Uint8Array]>): (path: string, sizeBytes: number) => boolean {
-  const [linked, named] = [new Set<string>(), new Set<string>()];
+export function unusedMediaTest(
+  files: Iterable<readonly [string, Uint8Array]>,
+  hiddenPages: readonly string[],
+): (path: string, sizeBytes: number) => boolean {
+  const linked = new Set(hiddenPages.flatMap(linksIn).map(({ target }) => posix.basename(target)));
+  const named = new Set<string>();
   for (const [path, bytes] of files) {
     if (bytes.includes(0)) continue;
     const text = textOf(bytes);

@@ -65,10 +65,14 @@ function filesMeant(word: string, namesakes: readonly string[], folders: readonl
 const wordsOf = (commands: readonly string[]): string[] => commands.flatMap(localCommandsIn).flatMap(pathsIn);
 const withoutComments = (bytes: Buffer): string => textOf(bytes).replace(/(?<!\S)#.*/g, '');
 
+export const isKustomization = (path: string): boolean => /(^|\/)(kustomization\.ya?ml|Kustomization)$/.test(path);
+export const kustomizationWords = (bytes: Buffer): string[] => pathsIn(withoutComments(bytes));
+export const commandWordsIn = (markdown: string): string[] => wordsOf(commandsIn(markdown));
+
 /** Returns what the pages, lessons, tasks, kustomizations and scenarios of a scan name. */
 export function mentionsIn(scan: Scan): Mentions[] {
   return [...scan.files].flatMap(([path, { source, whyOnlyIfUsed }]): Mentions[] => {
-    const isRead = isMarkdown(path) || /(^|\/)(kustomization\.ya?ml|Kustomization|Chart\.yaml|index\.json)$/.test(path);
+    const isRead = isMarkdown(path) || isKustomization(path) || /(^|\/)(Chart\.yaml|index\.json)$/.test(path);
     const bytes = isRead && !whyOnlyIfUsed && readAllowed(scan, path);
     if (!bytes) return [];
     const folder = dirname(source);
@@ -78,10 +82,10 @@ export function mentionsIn(scan: Scan): Mentions[] {
       const names = Array.from(text.matchAll(SCENARIO_FILE), ([, name]) => name!).filter((name) => !isMarkdown(name));
       return [{ words: names.flatMap((name) => [`/${name}`, `/assets/${name}`]), folder, isOnlyTracked: true }];
     }
-    if (!isMarkdown(path)) return [{ words: pathsIn(withoutComments(bytes)), folder }];
+    if (!isMarkdown(path)) return [{ words: kustomizationWords(bytes), folder }];
     const pictures = isDraft(text) ? [] : linksIn(text).filter(({ target }) => isMedia(target));
     return [
-      { words: wordsOf(commandsIn(text)), folder },
+      { words: commandWordsIn(text), folder },
       { words: pictures.map(({ target }) => target), folder, isOnlyTracked: true },
     ];
   });
@@ -97,11 +101,11 @@ function filesMatching(word: string, paths: readonly string[], folders: readonly
 }
 
 /** Returns what a script names. A file without an extension may be sourced. */
-function mentionsOfScript(scan: Scan, path: string): Mentions | undefined {
-  const { source, sizeBytes } = scan.files.get(path)!;
+export function scriptWords(scan: Scan, path: string): string[] | undefined {
+  const { sizeBytes } = scan.files.get(path)!;
   const bytes = sizeBytes <= SCRIPT_BYTES_MAX && readAllowed(scan, path);
   if (!bytes || !(isScript(path, bytes) || posix.extname(path) === '')) return undefined;
-  return { words: wordsOf([withoutComments(bytes)]), folder: dirname(source) };
+  return wordsOf([withoutComments(bytes)]);
 }
 
 /**
@@ -127,8 +131,8 @@ export function keepUsed(scan: Scan, root: string, mentions: readonly Mentions[]
         const file = scan.files.get(path)!;
         if (file.isUsed || (!file.isTracked && (isOnlyTracked || isMapped))) continue;
         scan.files.set(path, { ...file, isUsed: true });
-        const named = mentionsOfScript(scan, path);
-        if (named) queue.push({ ...named, callerFolders: folders });
+        const named = scriptWords(scan, path);
+        if (named) queue.push({ words: named, folder: dirname(file.source), callerFolders: folders });
       }
     }
   }

@@ -5,12 +5,11 @@
 import { basename } from 'node:path';
 import { isDraft } from './content.ts';
 import { isMarkdown, textOf } from './paths.ts';
-import type { Scan } from './scan.ts';
+import { DRAFT, type Scan } from './scan.ts';
 import { asciiOf, LAB_RESULTS } from './secrets.ts';
 
 const LOOKS_PRIVATE = 'untracked, and looks private';
 const ENCRYPTED = 'encrypted in Git';
-const DRAFT = 'draft';
 export const IN_OUTPUT = 'untracked, and in the output folder';
 export const PRIVATE_REASONS: readonly string[] = [LOOKS_PRIVATE, ENCRYPTED, DRAFT, IN_OUTPUT, LAB_RESULTS];
 

@@ -3,12 +3,14 @@ import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import type { AuthorCourse, CourseFiles, CoursePart } from '#course';
 import type { Problem } from '#lessons';
-import { findScenarios, type FoundScenarios } from '../scenarios/find-scenarios.ts';
+import { findScenarios, scenarioFoldersIn, type FoundScenarios } from '../scenarios/find-scenarios.ts';
 import { COURSE_FILE, readCourseFile, requireId, type CourseFile } from '../settings/course-file.ts';
 import { readTexts } from '../settings/texts-file.ts';
 import { findContent, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { encodingWarnings } from './encoding.ts';
+import { dropHidden, UNLISTED_SCENARIO, type ScenarioFolders } from './hidden-files.ts';
+import { restoreForPreview, restoreUsed } from './hidden-uses.ts';
 import { executablesIn, matcherOf, readHome } from './home.ts';
 import { defaultId, hashOf, hashOfFiles, repositoryOf, type IdSource } from './identity.ts';
 import { dropMapped, mappingsOf, partsOf, readMappings, type MappedSource, type Place } from './mappings.ts';
@@ -29,6 +31,8 @@ export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
   readonly tracked?: boolean;
   /** Whether the pages get published. In a checkout, that implies `tracked`, except for the paths that course.yaml names. */
   readonly pages?: boolean;
+  /** Whether the course gets published. Otherwise it keeps Jekyll's drafts, so that the author can preview and check them. */
+  readonly isBuild?: boolean;
 }
 
 export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated'> {
@@ -48,6 +52,8 @@ export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated'> {
   readonly include: readonly string[];
   /** The paths in `filesFolder` that aren't copied to the home directory, each with the reason. */
   readonly leftOut: ReadonlyMap<string, string>;
+  /** The paths that are left out because the author hid them, each with the reason. They're relative to `folder`. */
+  readonly hidden: ReadonlyMap<string, string>;
   /** What each entry of `repositories` and `downloads` publishes. */
   readonly mapped: readonly MappedSource[];
   readonly warnings: readonly Problem[];
@@ -122,7 +128,7 @@ function privacyWarnings(
   named: readonly string[],
   nameOf: (path: string) => string,
 ): Problem[] {
-  const withheld = [...homeScan.leftOut].filter(([, reason]) => PRIVATE_REASONS.includes(reason));
+  const withheld = [...homeScan.leftOut].filter(([path, reason]) => PRIVATE_REASONS.includes(reason) && !homeScan.hidden.has(path));
   const encrypted = [...content.files.keys()].filter((path) => scan.tracking.isEncrypted(scan.files.get(path)!.source));
   const advice = `List it in ${COURSE_FILE} under "files.include" or "files.exclude".`;
   return [
@@ -163,7 +169,7 @@ function namedTest(file: CourseFile, folder: string, filesFolder: string): (full
 function checkSettings(file: CourseFile, scan: Scan, homeScan: Scan): ReturnType<typeof readTexts> | undefined {
   const textsBytes = file.texts && readAllowed(scan, file.texts);
   const texts = textsBytes ? readTexts(textOf(textsBytes), file.texts!) : undefined;
-  const unmatched = includedIn(file).filter((pattern) => ![...homeScan.files.keys()].some(matcherOf([pattern])));
+  const unmatched = includedIn(file).filter((pattern) => ![...homeScan.files.keys(), ...homeScan.hidden.keys()].some(matcherOf([pattern])));
   const problems = [
     ...file.problems,
     ...namedIn(file)
@@ -180,46 +186,86 @@ function checkSettings(file: CourseFile, scan: Scan, homeScan: Scan): ReturnType
 
 /** Throws if an entry of `pages` in course.yaml names no page. */
 function orderedPages(file: CourseFile, scan: Scan, content: Content, scenarios: FoundScenarios): string[] {
-  const pages = content.pages.filter((path) => !scenarios.owns(path));
+  const isInUnlisted = (path: string): boolean => scan.files.get(path)!.hiding?.reason === UNLISTED_SCENARIO;
+  const pages = content.pages.filter((path) => !scenarios.owns(path) && !isInUnlisted(path));
   function whyNoPage(name: string): string {
     const exists = [...scan.files.keys()].some((path) => isAtOrIn(path, name));
     return exists ? `"${name}" isn't a page or a folder of pages. Lessons and tasks go under "content".` : whyMissing(scan, name);
   }
-  const names = new Set([...pages, ...scenarios.paths].flatMap((path) => [path, ...foldersAbove(path)]));
+  const names = new Set([...pages, ...scenarios.paths, ...scan.hidden.keys()].flatMap((path) => [path, ...foldersAbove(path)]));
   const unmatched = (file.pages ?? []).filter((name) => !names.has(name));
   if (unmatched.length > 0) throw new CourseError(unmatched.map((name) => file.problemAt(name, `pages: ${whyNoPage(name)}`)));
   return inReadingOrder(pages, file.pages, scenarios.paths);
 }
 
-/** Scans the course's folder or the files folder, without the files that course.yaml or the options leave out. */
-function scanSource(place: Place, root: string, listed: readonly string[], tracking: Tracking, options: ReadOptions): Scan {
+/** A scan, and what its structure files hide. */
+interface Source {
+  readonly scan: Scan;
+  readonly scenarioFolders: ScenarioFolders;
+}
+
+function withholdHidden(place: Place, { scan, scenarioFolders }: Source, root: string, course?: Scan, isMapped = false): void {
+  const { folder, filesFolder, file, isBuild } = place;
+  const pages = (file.pages ?? []).filter((name) => name !== '.').map((name) => join(folder, name));
+  dropHidden(scan, root, { scenarioFolders, include: includedIn(file), filesFolder, pages });
+  restoreUsed(scan, root, course, isMapped);
+  if (!isBuild) restoreForPreview(scan, root, course, isMapped);
+}
+
+/** Scans a folder, without the files that the author hid, or that course.yaml or the options leave out. */
+function scanSource(
+  place: Place,
+  root: string,
+  listed: readonly string[],
+  tracking: Tracking,
+  options: ReadOptions,
+  course?: Source,
+): Source {
   const { folder, filesFolder, file, out, onFolder } = place;
   const isNamed = namedTest(file, folder, filesFolder);
   const scan = scanFolder(root, { top: folder, listed: new Set(listed), tracking, out, onFolder });
   dropExcluded(scan, root, filesFolder, file);
+  // This comes first, so that a structure.json hides scenarios even before it's committed.
+  const scenarioFolders = new Map([...scenarioFoldersIn(scan, root, place.isBuild), ...(course?.scenarioFolders ?? [])]);
   const mapped = dropMapped(scan, root, place);
   if (options.tracked) requireTracking(root, tracking);
   if (place.isTrackedOnly && tracking.isCheckout)
     dropUntracked(scan, (path) => mapped.has(path) || (!options.tracked && isNamed(join(root, path))));
-  return scan;
+  withholdHidden(place, { scan, scenarioFolders }, root, course?.scan);
+  return { scan, scenarioFolders };
 }
 
 function scanCourse(place: Place, homeTracking: Tracking, options: ReadOptions) {
   const { folder, filesFolder, file, tracking } = place;
   const included = includedIn(file);
   const includedInCourse = included.map((path) => posix.join(pathInside(folder, filesFolder) ?? '..', path));
-  const scan = scanSource(place, folder, [...namedIn(file), ...includedInCourse], tracking, options);
-  const homeScan = scanSource(place, filesFolder, included, homeTracking, options);
+  const source = scanSource(place, folder, [...namedIn(file), ...includedInCourse], tracking, options);
+  const { scan } = source;
+  const homeScan = scanSource(place, filesFolder, included, homeTracking, options, source).scan;
   const mentions = mentionsIn(scan);
   keepUsed(scan, folder, mentions);
   keepUsed(homeScan, filesFolder, mentions);
-  return { scan, homeScan, mentions };
+  return { source, scan, homeScan, mentions };
 }
 
-function dropFromMapped({ filesFolder, file, tracking, isTrackedOnly }: Place, scan: Scan, root: string): void {
+function dropFromMapped(place: Place, course: Source, scan: Scan, root: string): void {
+  const { filesFolder, file, tracking, isTrackedOnly } = place;
   dropExcluded(scan, root, filesFolder, file);
+  // The course's structure.json has no reason to list a mapped folder, so only the folder's own hides anything in an unlisted one.
+  const inherited = course.scenarioFolders.get(root) === undefined ? course.scenarioFolders : [];
+  const scenarioFolders = new Map([...scenarioFoldersIn(scan, root, place.isBuild), ...inherited]);
   // A mapped folder that holds the course has the author's untracked files too.
   if (pathInside(root, filesFolder) !== undefined && isTrackedOnly && tracking.isCheckout) dropUntracked(scan, () => false);
+  withholdHidden(place, { scan, scenarioFolders }, root, course.scan, pathInside(root, filesFolder) === undefined);
+}
+
+/** `nameOf` makes a path in the home directory relative to the course's folder. */
+function hiddenIn(scan: Scan, homeScan: Scan, nameOf: (path: string) => string): Map<string, string> {
+  const hidden = new Map(Array.from(scan.hidden, ([path, { hiding }]) => [path, hiding.reason]));
+  for (const [path, { hiding }] of homeScan.hidden) hidden.set(nameOf(path), hiding.reason);
+  // course.yaml can name a hidden folder as the home directory, or a hidden lesson as content.
+  for (const path of [...scan.files.keys(), ...Array.from(homeScan.files.keys(), nameOf)]) hidden.delete(path);
+  return hidden;
 }
 
 const untrackedIn = (scan: Scan, paths: readonly string[]): string[] => paths.filter((path) => !scan.files.get(path)!.isTracked);
@@ -229,7 +275,8 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   if (!isFolder(given)) throw new CourseError(`"${given}" isn't a folder.`);
   if (options.id !== undefined) requireId(options.id);
   const folder = realPath(resolve(given));
-  options.onFolder?.(folder);
+  const { onFolder, isBuild = false } = options;
+  onFolder?.(folder);
   const file = readCourseFile(folder);
   const filesFolder = filesFolderOf(folder, file, options.files);
   const out = options.out === undefined ? undefined : outputFolderOf(options.out, [resolve(given), folder, filesFolder]);
@@ -237,8 +284,8 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const tracking = readTracking(folder, mappedPaths);
   const homeTracking = filesFolder === folder ? tracking : readTracking(filesFolder, mappedPaths);
   const isTrackedOnly = Boolean(options.tracked || options.pages);
-  const place: Place = { folder, filesFolder, file, tracking, out, onFolder: options.onFolder, isTrackedOnly };
-  const { scan, homeScan, mentions } = scanCourse(place, homeTracking, options);
+  const place: Place = { folder, filesFolder, file, tracking, out, onFolder, isTrackedOnly, isBuild };
+  const { source, scan, homeScan, mentions } = scanCourse(place, homeTracking, options);
 
   await file.images.checkLikes();
   const texts = checkSettings(file, scan, homeScan);
@@ -247,7 +294,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const named: string[] = [];
   const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles, (path) => named.push(path)));
   const foundScenarios = findScenarios(scan, file.cluster);
-  const mapped = readMappings({ ...place, content, mentions, dropExcluded: (found, root) => dropFromMapped(place, found, root) });
+  const mapped = readMappings({ ...place, content, mentions, dropExcluded: (found, root) => dropFromMapped(place, source, found, root) });
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {}, ...partsOf(mapped) };
   const executables = executablesIn(homeScan, Object.entries(files));
   const ofSettings = [...file.warnings, ...settingsWarnings(file, folder, filesFolder, homeScan), ...mapped.flatMap((one) => one.warnings)];
@@ -281,6 +328,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     isEncrypted: (path) => tracking.isEncrypted(scan.files.get(path)!.source),
     include: file.files.include,
     leftOut: homeScan.leftOut,
+    hidden: hiddenIn(scan, homeScan, nameOf),
     warnings: [...ofSettings, ...content.warnings, ...privacyWarnings(scan, homeScan, content, named, nameOf), ...(texts?.warnings ?? [])],
     tolerated: content.tolerated,
     untracked: [...new Set([...untrackedIn(homeScan, Object.keys(files)).map(nameOf), ...untrackedIn(scan, [...content.files.keys()])])],

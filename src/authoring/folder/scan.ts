@@ -5,14 +5,22 @@ import { CourseError } from './course-error.ts';
 import { GENERATED_SITE, generatorOutputs, OWN_OUTPUT, whyFileGenerated, whyFolderGenerated } from './generated.ts';
 import { enterFolder, ignoreRulesOf, isIgnored, type IgnoreRules } from './git.ts';
 import { isSharedOutput, labPathsIn } from './output-folder.ts';
-import { isMarkdown, isScript, pathInside, realPath } from './paths.ts';
+import { isMarkdown, isScript, optionalText, pathInside, realPath } from './paths.ts';
 import { secretIn } from './secrets.ts';
 import type { Tracking } from './tracking.ts';
 
 const ENTRIES_MAX = 100_000;
-const FILE_BYTES_MAX = 256 * 1024 ** 2;
+export const FILE_BYTES_MAX = 256 * 1024 ** 2;
 const HIDDEN = 'hidden';
 const IGNORED = 'git-ignored';
+export const DRAFT = 'draft';
+
+/** How the author hid a file. */
+export interface Hiding {
+  readonly reason: string;
+  /** The path of what is hidden: the file itself, or a folder that contains it. */
+  readonly top: string;
+}
 
 export interface FoundFile {
   /** The real path on the disk. */
@@ -26,12 +34,16 @@ export interface FoundFile {
   readonly isUsed?: boolean;
   /** Set for a tracked file that is hidden or ignored. `keepUsed` leaves it out for this reason, unless the course names it. */
   readonly whyOnlyIfUsed?: string;
+  /** Set for a file that stays although the author hid it, for example because a command uses it. */
+  readonly hiding?: Hiding;
 }
 
 export interface Scan {
   readonly files: Map<string, FoundFile>;
   /** Why each path was excluded. A folder's path ends in a slash. */
   readonly leftOut: Map<string, string>;
+  /** The files of `leftOut` that the author hid. */
+  readonly hidden: Map<string, FoundFile & { readonly hiding: Hiding }>;
   /** The output folders that hold the author's pages too, each with a slash at its end. */
   readonly sharedOutputs: string[];
   readonly tracking: Tracking;
@@ -77,7 +89,7 @@ function addLinks(root: string, links: readonly string[], { files, leftOut, trac
 
 /** Lists the files under `root` that may be published. `root` and the paths in `options` must be real paths, without symbolic links. */
 export function scanFolder(root: string, { top, listed, tracking, out, onFolder }: ScanOptions): Scan {
-  const scan: Scan = { files: new Map(), leftOut: new Map(), sharedOutputs: [], tracking };
+  const scan: Scan = { files: new Map(), leftOut: new Map(), hidden: new Map(), sharedOutputs: [], tracking };
   const links: string[] = [];
   const sites = new Set<string>();
   const built = new Set<string>();
@@ -154,6 +166,9 @@ export function readAllowed({ files, leftOut, tracking }: Scan, path: string, is
   leftOut.set(path, reason);
   return undefined;
 }
+
+export const hiddenPagesOf = ({ hidden }: Scan): string[] =>
+  [...hidden].filter(([path, file]) => isMarkdown(path) && file.sizeBytes <= FILE_BYTES_MAX).map(([, file]) => optionalText(file.source));
 
 /** Explains why a path that the author named can't be read. */
 export function whyMissing({ leftOut }: Scan, path: string): string {

@@ -1,7 +1,8 @@
 /**
  * Recognizes private keys and kubeconfigs by their content, also inside the base64 of a Secret, and the files in which the lab exports
- * people's work. It doesn't unpack archives.
+ * people's work. Only those are also looked for in zip archives.
  */
+import { zipEntries, ZipError } from '#stdlib/zip';
 import { isMarkdown } from './paths.ts';
 
 const KEY_HEADER = /----[- ]BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY|PuTTY-User-Key-File-\d|AGE-SECRET-KEY-1/g;
@@ -18,6 +19,9 @@ const CREDENTIAL =
 
 export const LAB_RESULTS = 'results or a cluster that the lab saved';
 const RESULTS_WITHIN = 256 * 1024;
+/** As in the class view: a student's zip is inside the platform's, which a teacher may have zipped again. */
+const ARCHIVE_DEPTH_MAX = 3;
+const UNPACKED_BYTES_MAX = 256 * 1024 ** 2;
 /** A file has to match every pattern of a row. */
 const RESULTS = [
   [/^tabernetes cluster \d+\n/],
@@ -60,11 +64,41 @@ export const asciiOf = (bytes: Buffer): string =>
     .replace(/\0{1,4096}/g, '')
     .replace(/^[\x80-\xff]{1,4096}/, '');
 
+const isResults = (text: string): boolean => RESULTS.some((patterns) => hasAll(text.slice(0, RESULTS_WITHIN), ...patterns));
+
+export const isZip = (bytes: Buffer): boolean => bytes.toString('latin1', 0, 4) === 'PK\x03\x04';
+
+/** Returns false if `search` meets an archive or entry that is damaged or encrypted. Such a file is published like any other. */
+function ifReadable(search: () => boolean): boolean {
+  try {
+    return search();
+  } catch (error) {
+    if (error instanceof ZipError) return false;
+    throw error;
+  }
+}
+
+/** Whether a zip archive holds a file in which the lab exported people's work, under any name. */
+export function hasResultsInside(archive: Buffer): boolean {
+  let bytesLeft = UNPACKED_BYTES_MAX;
+  function search(bytes: Buffer, depth: number): boolean {
+    if (!isZip(bytes)) return isResults(asciiOf(bytes.subarray(0, RESULTS_WITHIN)));
+    if (depth === ARCHIVE_DEPTH_MAX) return false;
+    for (const entry of zipEntries(bytes)) {
+      if (entry.sizeBytes > bytesLeft) continue;
+      bytesLeft -= entry.sizeBytes;
+      if (ifReadable(() => search(Buffer.from(entry.read()), depth + 1))) return true;
+    }
+    return false;
+  }
+  return ifReadable(() => search(archive, 0));
+}
+
 /** Returns what kind of secret a file holds, if any. `isWanted` says that Git tracks it and the course uses it. */
 export function secretIn(path: string, bytes: Buffer, isWanted = false): string | undefined {
   if (BINARY_KEY.test(bytes.toString('hex', 0, 8))) return 'private key';
   const text = asciiOf(bytes);
-  if (RESULTS.some((patterns) => hasAll(text.slice(0, RESULTS_WITHIN), ...patterns))) return LAB_RESULTS;
+  if (isResults(text)) return LAB_RESULTS;
   const decoded = (): string => Array.from(text.matchAll(BASE64_RUN), ([run]) => Buffer.from(run, 'base64').toString('latin1')).join('');
   return secretInText(text, isMarkdown(path), isWanted) ?? secretInText(decoded(), isMarkdown(path), isWanted);
 }

@@ -78,10 +78,12 @@ async function frameOf(
     labFolder,
     version: hashOf([lab['index.html'], lab['live.js'], styles, script].join('\n')).slice(0, 8),
     isStoredOffline: labFolder === LAB_FOLDER,
-    pages: Array.from(titles, ([{ path, group, attributes }, title]) => ({
+    pages: Array.from(titles, ([{ path, group, entry, attributes }, title]) => ({
       address: addresses.byPath.get(path)!.address,
       title,
       group,
+      ...entry,
+      keepsGroup: entry !== undefined,
       step: attributes?.['data-tabernetes-verify'],
     })),
     lessons: course.content.map((item) => ({
@@ -89,6 +91,7 @@ async function frameOf(
       query: lessonQuery(item),
       title: titleOf(item.path, textOf(content[item.path] ?? new Uint8Array())),
       group: texts.lessons,
+      keepsGroup: true,
     })),
   };
 }

@@ -9,6 +9,8 @@ export interface Entry {
   readonly query?: string;
   readonly title: string;
   readonly group?: string;
+  /** Whether its group is shown even if it has no other entry. */
+  readonly keepsGroup?: boolean;
   /** Names a scenario's step that has a check. scenario.js ticks it once it has passed. */
   readonly step?: string | undefined;
 }
@@ -84,7 +86,7 @@ function contentsOf({ pages, lessons, texts }: Frame, from: string): string {
   function runHtml(run: readonly [Entry, ...Entry[]]): string {
     const [first] = run;
     const items = (): string => listOf(run, isCurrent, (entry) => itemOf(from, entry));
-    if (first.group === undefined || (run.length === 1 && !first.query)) return items();
+    if (first.group === undefined || (run.length === 1 && !first.keepsGroup)) return items();
     if (isShortened && !hasCurrent(run) && !first.query) return itemOf(from, { address: first.address, title: first.group });
     const open = hasCurrent(run) || entries.length <= OPEN_PAGES_MAX ? ' open' : '';
     return `<li><details${open}><summary>${escapeHtml(first.group)}</summary><ul>${items()}</ul></details></li>`;

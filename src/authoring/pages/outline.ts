@@ -5,7 +5,7 @@ import { CourseError } from '../folder/course-error.ts';
 import { whyAnswers } from '../folder/home.ts';
 import { textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
-import { readAllowed } from '../folder/scan.ts';
+import { DRAFT, readAllowed } from '../folder/scan.ts';
 import { scenarioPages } from '../scenarios/scenario-pages.ts';
 import { splitFrontMatter } from './front-matter.ts';
 import { withEmoji } from './markdown/emoji.ts';
@@ -81,7 +81,7 @@ export function outlineOf(course: FolderCourse): Page[] {
     if (playable.has(path)) return scenarioPages(playable.get(path)!, titleOf);
     const bytes = readAllowed(course.scan, path)!;
     const text = textOf(bytes);
-    const draft = isDraft(text) ? 'draft' : undefined;
+    const draft = isDraft(text) ? DRAFT : course.scan.files.get(path)!.hiding?.reason;
     const whyWithheld = course.isEncrypted(path) ? 'encrypted in Git' : (whyAnswers(course.scan, path, bytes) ?? draft);
     const title = titleOf(path, text);
     const isUnlisted = isHousekeeping(path, title) && !course.listedPages.includes(path);

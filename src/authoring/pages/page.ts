@@ -10,6 +10,8 @@ export interface Page {
   readonly title: string;
   /** The heading in the contents. Neighbors with the same one are listed together. */
   readonly group?: string;
+  /** Replaces both in the contents. A scenario with one page is listed by its own title, under that of its course. */
+  readonly entry?: { readonly title: string; readonly group: string } | undefined;
   /** The Markdown. */
   readonly text: string;
   /** Attributes of the page's `<main>`, such as `data-scenario`. Turning a page replaces that element. */

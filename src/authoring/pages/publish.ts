@@ -70,7 +70,10 @@ export async function publishPages(course: FolderCourse, lab: SiteFiles): Promis
   const outline = outlineOf(course);
   const pages = outline.filter(({ whyWithheld }) => whyWithheld === undefined);
   const warnings = withheldWarnings(course, outline);
-  if (pages.length === 0 && course.content.length === 0) {
+  const isEmpty = pages.length === 0 && course.content.length === 0;
+  const hiddenPage = [...course.scan.hidden.keys()].find((path) => isMarkdown(path) || path.endsWith('index.json'));
+  if (isEmpty && hiddenPage) warnings.push({ file: hiddenPage, line: 1, message: 'this is left out, and the site has no other page' });
+  else if (isEmpty) {
     const advice = warnings.some(({ message }) => message.includes(UNTRACKED)) ? ' that Git tracks. Run "git add" first' : ' to publish';
     throw new CourseError(`--pages: ${course.folder} has no Markdown pages${advice}.`);
   }

@@ -2,10 +2,11 @@
  * Finds the Killercoda and Katacoda scenarios in a course's folder. Every file is looked up among the scanned ones, so no name in a
  * scenario can reach outside the folder. Read read-scenario.ts next, and then scenario-pages.ts.
  */
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import type { Problem } from '#lessons';
 import type { ClusterSpec } from '#spec';
 import { CourseError } from '../folder/course-error.ts';
+import { UNLISTED_FOLDER, UNLISTED_SCENARIO, type ScenarioFolders } from '../folder/hidden-files.ts';
 import { whyAnswers } from '../folder/home.ts';
 import { foldersAbove, textOf } from '../folder/paths.ts';
 import { IN_OUTPUT, whyPrivate } from '../folder/private-files.ts';
@@ -18,6 +19,7 @@ import { Structure } from './structure.ts';
 /** Other programs have an index.json too. These recognize a scenario's by its image or by its pages, even if it isn't valid JSON. */
 const IMAGE_FIELD = /"backend"\s*:\s*\{[^{}]*"(?:imageid|dockerimage)"\s*:/;
 const PAGE_FIELDS = [/"details"\s*:\s*\{/, /"(?:intro|steps|finish)"\s*:/, /"(?:text|intro)"\s*:\s*"(?:[^"\s]+|[^"]*\.md)"/];
+const STRUCTURE_FIELDS = /"items"\s*:\s*\[\s*\{[^{}]*"path"\s*:/;
 const INDEX_BYTES_MAX = 1024 ** 2;
 
 const isScenario = (json: string): boolean => IMAGE_FIELD.test(json) || PAGE_FIELDS.every((field) => field.test(json));
@@ -34,6 +36,8 @@ export interface FoundScenarios {
   /** The title of the top folder's structure file, or of the only scenario. */
   readonly title: string | undefined;
   readonly warnings: readonly Problem[];
+  /** The entries of structure files that aren't shown, and that `warnings` lacks, such as repeated ones. They never fail a check. */
+  readonly notes: readonly Problem[];
   /** Whether a Markdown file belongs to a scenario, and so isn't a page of its own. */
   owns(path: string): boolean;
 }
@@ -58,9 +62,10 @@ function readerOf(scan: Scan, sources: Set<string>): CourseReader {
 }
 
 /** Returns the warnings, and one for each scenario that can't be played. */
-export const scenarioWarnings = ({ broken, warnings }: FoundScenarios): Problem[] => [
+export const scenarioWarnings = ({ broken, warnings, notes }: FoundScenarios): Problem[] => [
   ...Array.from(broken.values(), (problem) => ({ ...problem, message: `${problem.message}, so this scenario is left out` })),
   ...warnings,
+  ...notes,
 ];
 
 /** Runs `work`. If it throws a CourseError, `onProblem` gets its problems. */
@@ -74,10 +79,9 @@ function attempt<Result>(work: () => Result, onProblem: (problem: Problem) => un
   }
 }
 
-export function findScenarios(scan: Scan, cluster: Partial<ClusterSpec>): FoundScenarios {
+function readStructure(scan: Scan, warnings: Problem[]) {
   const sources = new Set<string>();
   const course = readerOf(scan, sources);
-  const warnings: Problem[] = [];
   const textAt = (path: string): string => textOf(course.read(path) ?? Buffer.alloc(0));
   function isIndex(file: string): boolean {
     const name = posix.basename(file);
@@ -93,12 +97,35 @@ export function findScenarios(scan: Scan, cluster: Partial<ClusterSpec>): FoundS
   const folders = new Set([...course.paths].filter(isIndex).map(posix.dirname));
   // Other programs' index.json files have been read too.
   sources.clear();
-  const warnOf = <Result>(work: () => Result): Result | undefined => attempt(work, (problem) => warnings.push(problem));
-  const open = (path: string): JsonFile | undefined =>
-    scan.files.has(path) ? warnOf(() => new JsonFile(path, textAt(path), warnings)) : undefined;
+  // Without any scenario, the file may be another program's, so its problems don't fail a check.
+  const notes: Problem[] = [];
+  const problems = folders.size > 0 ? warnings : notes;
+  const warnOf = <Result>(work: () => Result): Result | undefined => attempt(work, (problem) => problems.push(problem));
+  function open(path: string): JsonFile | undefined {
+    if (!scan.files.has(path)) return undefined;
+    if (folders.size === 0 && !STRUCTURE_FIELDS.test(String(readAllowed(scan, path)))) return undefined;
+    return warnOf(() => new JsonFile(path, textAt(path), problems));
+  }
+  const structure = new Structure(folders, open, warnOf);
+  return { structure, folders, course, sources, textAt, notes: [...notes, ...structure.repeated] };
+}
+
+/** Finds which folders the structure files of a scan of `root` hide. `findScenarios` reports their problems. */
+export function scenarioFoldersIn(scan: Scan, root: string, isBuild: boolean): ScenarioFolders {
+  if (![...scan.files.keys()].some((path) => posix.basename(path) === 'structure.json')) return new Map();
+  // Reading a file can add it to `leftOut`, which has to wait until it's known which files the course uses.
+  const { structure, folders } = readStructure({ ...scan, leftOut: new Map() }, []);
+  const whyHidden = (folder: string): string => (folders.has(folder) ? UNLISTED_SCENARIO : UNLISTED_FOLDER);
+  return new Map(
+    Array.from(structure.shownFolders(isBuild), ([folder, isShown]) => [join(root, folder), isShown ? undefined : whyHidden(folder)]),
+  );
+}
+
+export function findScenarios(scan: Scan, cluster: Partial<ClusterSpec>): FoundScenarios {
+  const warnings: Problem[] = [];
+  const { structure, folders, course, sources, textAt, notes } = readStructure(scan, warnings);
   const playable = new Map<string, FolderScenario>();
   const broken = new Map<string, Problem>();
-  const structure = new Structure(folders, open, warnOf);
   const paths = structure.placed.map(({ folder, title, groups }) => {
     const path = posix.join(folder, 'index.json');
     const read = (): FolderScenario => readScenario(new JsonFile(path, textAt(path), warnings), course, cluster);
@@ -111,5 +138,14 @@ export function findScenarios(scan: Scan, cluster: Partial<ClusterSpec>): FoundS
   const isInFolder = (path: string): boolean =>
     foldersAbove(path).some((folder) => folders.has(folder) && (folder !== '.' || /^(intro|step-\d+|finish)\.md$/.test(path)));
   const title = structure.title ?? (playable.size === 1 ? [...playable.values()][0]!.title : undefined);
-  return { playable, broken, paths, sources, title, warnings, owns: (path) => texts.has(path) || isInFolder(path) };
+  return {
+    playable,
+    broken,
+    paths,
+    sources,
+    title,
+    warnings,
+    notes,
+    owns: (path) => texts.has(path) || isInFolder(path),
+  };
 }

@@ -49,6 +49,11 @@ export class JsonFile {
     return this.#text.slice(0, Math.max(0, offset)).split('\n').length;
   }
 
+  /** Returns a problem at the last line that has this key or value, which is where it's repeated. */
+  problemAtLast(string: string, message: string): Problem {
+    return { file: this.path, line: this.#lineAt(this.#text.lastIndexOf(JSON.stringify(string))), message };
+  }
+
   #problem(near: string, message: string): Problem {
     return { file: this.path, line: this.#lineAt(this.#text.indexOf(near)), message };
   }

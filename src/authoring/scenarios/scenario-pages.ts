@@ -40,6 +40,7 @@ export function scenarioPages(scenario: FolderScenario, titleOf: (path: string, 
   const folder = posix.dirname(scenario.path);
   // The course's own first page keeps its URL.
   const pathOf = ({ name }: ScenarioPage, at: number): string => posix.join(folder, at === 0 && folder !== '.' ? 'index.md' : `${name}.md`);
+  const isOnePageOfCourse = scenario.pages.length === 1 && scenario.groups.length > 0;
   return scenario.pages.map((page, at) => {
     const path = pathOf(page, at);
     const isIntro = page.name === 'intro';
@@ -49,6 +50,7 @@ export function scenarioPages(scenario: FolderScenario, titleOf: (path: string, 
       source: page.files.text ?? scenario.path,
       title: isIntro ? scenario.title : (page.title ?? titleOf(`${page.name}.md`, text)),
       group: [...scenario.groups, scenario.title].join(' / '),
+      entry: isOnePageOfCourse ? { title: scenario.title, group: scenario.groups.join(' / ') } : undefined,
       text: isIntro && text.trim() === '' ? literal(scenario.description ?? '') : text,
       readMarker,
       attributes: {

@@ -12,7 +12,7 @@ import { COURSE_FILE } from '../settings/course-file.ts';
 import type { TeacherFiles } from './teacher-files.ts';
 
 /** The most items of each kind that a summary shows. */
-const SHOWN = { published: 12, folders: 40, examples: 3, warnings: 20, untracked: 30 } as const;
+const SHOWN = { published: 12, folders: 40, examples: 3, warnings: 20, untracked: 30, hidden: 40 } as const;
 
 /** Replaces control characters, because a file name could contain a terminal escape sequence. */
 const printable = (text: string): string => text.replace(/\p{Cc}/gu, '?');
@@ -50,15 +50,28 @@ export function amountOf(files: Readonly<Record<string, Uint8Array | string>>): 
   return `${sizes.length} ${sizes.length === 1 ? 'file' : 'files'}, ${sizeText(sizes.reduce((sum, size) => sum + size, 0))}`;
 }
 
+/** Names everything that the author hid, with the reason. If there's much, the files of one folder share a line. */
+function hiddenLines(hidden: ReadonlyMap<string, string>, isVerbose: boolean): string[] {
+  const paths = [...hidden.keys()].sort();
+  const isShort = isVerbose || paths.length <= SHOWN.hidden;
+  return grouped(paths, (path) => hidden.get(path)!).flatMap(([reason, same]) =>
+    grouped(same, (path) => (isShort || !path.includes('/') ? path : posix.dirname(path))).map(([folder, inside]) =>
+      inside.length > 1 ? `${inside.length} files in ${folder}/ (${reason})` : `${inside[0]} (${reason})`,
+    ),
+  );
+}
+
 const MAPPING_KINDS = { git: 'Git repository', charts: 'chart repository', folder: 'downloads', file: 'download' } as const;
 
 function describeMappings({ mapped }: FolderCourse, isVerbose: boolean): string[] {
-  return mapped.flatMap(({ path, published, sources, leftOut }) => [
+  return mapped.flatMap(({ path, published, sources, leftOut, hidden }) => [
     ...published.map(({ url, kind, files }) => `${url}: ${path} (${MAPPING_KINDS[kind]}, ${amountOf(files)})`),
     ...(isVerbose ? Array.from(sources.keys(), (each) => `  ${each}`) : []),
-    ...grouped([...leftOut.keys()], (each) => leftOut.get(each)!).map(
-      ([reason, paths]) => `  left out: ${shortened(paths, isVerbose ? Infinity : SHOWN.examples).join(', ')} (${reason})`,
-    ),
+    ...hiddenLines(new Map(hidden.map((each) => [each, leftOut.get(each)!])), isVerbose).map((line) => `  left out: ${line}`),
+    ...grouped(
+      [...leftOut.keys()].filter((each) => !hidden.includes(each)),
+      (each) => leftOut.get(each)!,
+    ).map(([reason, paths]) => `  left out: ${shortened(paths, isVerbose ? Infinity : SHOWN.examples).join(', ')} (${reason})`),
   ]);
 }
 
@@ -108,7 +121,11 @@ export async function describeCourse(
   const listed = (paths: readonly string[]): readonly string[] => (isVerbose ? paths : outline(paths, SHOWN.published));
   const reasonOf = (path: string): string => course.leftOut.get(path)!;
   const inSite = new Set(site ? [...site.pages, ...site.linked, ...course.foundScenarios.sources] : []);
-  const leftOut = [...course.leftOut.keys()].filter((path) => !(path in content) && !inSite.has(path)).sort();
+  const homePrefix = relativePath(course.folder, course.filesFolder);
+  // The settings aren't in the home directory, but they're published.
+  const others = [...inSite, ...(course.textsPath ? [course.textsPath] : [])];
+  const namedElsewhere = new Set([...others, ...Object.keys(content), ...course.hidden.keys(), COURSE_FILE]);
+  const leftOut = [...course.leftOut.keys()].filter((path) => !namedElsewhere.has(posix.join(homePrefix, path))).sort();
   // Nobody needs to check a long list of pictures that aren't published.
   const leftOutLines = grouped(leftOut, reasonOf).flatMap(([reason, paths]) =>
     isVerbose && reason !== UNUSED_MEDIA
@@ -119,7 +136,6 @@ export async function describeCourse(
   const onlyInSite = listed([...inSite].filter((path) => !course.homeSources.has(course.scan.files.get(path)?.source ?? '')).sort());
   const inHome = listed(Object.keys(files));
   const asContent = listed([...new Set([...course.content.map(({ path }) => path), ...Object.keys(content)])]);
-  const homePrefix = relativePath(course.folder, course.filesFolder);
   const shown = new Set([...inHome.map((path) => posix.join(homePrefix, path)), ...onlyInSite, ...asContent]);
   return [
     ...section('Published in the home directory', inHome),
@@ -128,8 +144,11 @@ export async function describeCourse(
     ...section('Published for URLs', describeMappings(course, isVerbose)),
     ...section('Pictures copied from other hosts', shortened(site?.copied ?? [], isVerbose ? Infinity : SHOWN.examples)),
     ...section('Packed from the output folder', listed(Object.keys(teacherFiles?.files ?? {}))),
-    ...describeUntracked(course, [...inSite, ...(course.textsPath ? [course.textsPath] : [])], teacherFiles?.untracked ?? [], shown),
-    ...section('Left out (to publish a hidden, ignored or secret file, list it in course.yaml, as in "files: [., PATH]")', leftOutLines),
+    ...describeUntracked(course, others, teacherFiles?.untracked ?? [], shown),
+    ...section('Left out (to publish a hidden, ignored or secret file, list it in course.yaml, as in "files: [., PATH]")', [
+      ...hiddenLines(course.hidden, isVerbose),
+      ...leftOutLines,
+    ]),
     ...(isVerbose ? [] : ['Add --verbose to list each published file.']),
     `Course ID: ${course.id}${course.idSource ? ID_NOTES[course.idSource] : ''}`,
     `Repository: ${course.repository?.url ?? 'none'}`,

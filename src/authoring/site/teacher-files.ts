@@ -1,10 +1,12 @@
 /** Reads the teacher's own embed.json and downloads/ from the output folder, so that packaged formats include them. */
 import { join } from 'node:path';
 import type { Problem } from '#lessons';
+import { dropHidden } from '../folder/hidden-files.ts';
+import { restoreUsed } from '../folder/hidden-uses.ts';
 import { EMBED_FILE } from '../folder/output-folder.ts';
 import { isFolder } from '../folder/paths.ts';
 import { looksPrivate } from '../folder/private-files.ts';
-import { readAllowed, scanFolder } from '../folder/scan.ts';
+import { readAllowed, scanFolder, type Scan } from '../folder/scan.ts';
 import { readTracking } from '../folder/tracking.ts';
 import type { SiteFiles } from './add-course.ts';
 
@@ -15,13 +17,18 @@ export interface TeacherFiles {
 }
 
 /** `out` is a real path. `warn` gets the downloads that are left out, and the untracked ones that are packed. */
-export function readTeacherFiles(out: string, onlyTracked: boolean, warn: (warning: Problem) => void): TeacherFiles {
+export function readTeacherFiles(out: string, course: Scan, onlyTracked: boolean, warn: (warning: Problem) => void): TeacherFiles {
   if (!isFolder(out)) return { files: {}, untracked: [] };
   const scan = scanFolder(out, { top: out, listed: new Set([EMBED_FILE, 'downloads']), tracking: readTracking(out) });
+  for (const [path, { whyOnlyIfUsed }] of scan.files)
+    if (whyOnlyIfUsed || (path !== EMBED_FILE && !path.startsWith('downloads/'))) scan.files.delete(path);
+  dropHidden(scan, out, { scenarioFolders: new Map(), include: [], filesFolder: out, pages: [] });
+  restoreUsed(scan, out, course);
+  for (const [path, { hiding }] of scan.hidden)
+    warn({ file: join(out, path), line: 1, message: `left out of the package (${hiding.reason})` });
   const files: Record<string, Buffer> = {};
   const untracked: string[] = [];
-  for (const [path, { isTracked, whyOnlyIfUsed }] of scan.files) {
-    if (whyOnlyIfUsed || (path !== EMBED_FILE && !path.startsWith('downloads/'))) continue;
+  for (const [path, { isTracked }] of scan.files) {
     const bytes = readAllowed(scan, path);
     const report = (message: string): void => warn({ file: join(out, path), line: 1, message });
     const isUntracked = path !== EMBED_FILE && !isTracked;

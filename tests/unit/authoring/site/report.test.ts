@@ -2,6 +2,7 @@
 // @covers src/authoring/folder
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { zipEntries } from '#stdlib/zip';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
@@ -22,6 +23,21 @@ function markersIn(bytes: Buffer): number[] {
   const encoded = Array.from(text.matchAll(/base64(?:,|":")([\w+/=]+)/g), ([, run]) => markersIn(Buffer.from(run!, 'base64')));
   return [...Array.from(text.matchAll(/marker(\d+)x/g), ([, number]) => Number(number)), ...encoded.flat()];
 }
+
+/** What the author hid. The test zips the text of `handed-in`. */
+const HIDDEN: Readonly<Record<string, string>> = {
+  'home/exam/index.json': '{"title": "@", "backend": {"imageid": "ubuntu"}}',
+  'home/exam/solution.md': '@ ![](answer.png)',
+  'home/exam/answer.png': '@',
+  'home/_drafts/next.md': '@',
+  'home/later.md': '---\npublished: false\n---\n@',
+  'home/setup.sh~': '# @',
+  'home/handed-in': '{"format": 1, "name": "@", "lessons": {}}',
+  's/assets/app/web.yaml.orig': '# @',
+  'vendor/code/_drafts/next.md': '@',
+  'charts/web/values.yaml.bak': '# @',
+  'files/#notes#': '@',
+};
 
 /** Returns the texts of a course's files by their paths. Each has a `@`, for its marker. */
 function templates(lab: string, count: () => number): Record<string, string> {
@@ -59,6 +75,8 @@ function templates(lab: string, count: () => number): Record<string, string> {
     's/intro.md': '@ ![](shot.png)',
     's/shot.png': '@',
     's/setup.sh': '# @',
+    ...HIDDEN,
+    [`out/${lab}downloads/a.yaml.bak`]: '# @',
     ...Object.fromEntries([
       ...pictures,
       ...['docs/*.md', 'home/k8s/*.yaml', 'vendor/code/*.md', 'vendor/code/deep/*.yaml'].flatMap((each) => several(each)),
@@ -76,14 +94,15 @@ function randomCourse(seed: number, options: readonly string[], isCheckout: bool
   const files = texts.map(([path, text], number) => {
     const top = MAPPED.find((each) => path.startsWith(`${each}/`));
     const owner = top ? owners.get(top) : isCheckout && 'course';
-    // The build refuses a course that lacks one of these.
-    const isNeeded = /README|Chart|kustomization|first|fr\.json|named/.test(path);
+    // The build refuses a course that lacks one of these, or can't know what it hides.
+    const isNeeded = /README|Chart|kustomization|first|fr\.json|named|structure|exam\/index/.test(path);
     let state = pick<State>(isNeeded ? ['tracked'] : ['tracked', 'tracked', 'untracked', 'untracked', 'ignored']);
     if (state === 'tracked' && (!owner || owner === 'nobody')) state = 'untracked';
     const root = top && (owner === 'clone' || owner === 'submodule') ? top : '.';
     return { path, state, root, isBesideTracked: top !== undefined && owner !== 'nobody', text: text.replace('@', `marker${number}x`) };
   });
-  const folder = folderWith(Object.fromEntries(files.map(({ path, text }) => [path, text])));
+  const contentOf = (path: string, text: string) => (path === 'home/handed-in' ? zipSync({ ada: Buffer.from(text) }) : text);
+  const folder = folderWith(Object.fromEntries(files.map(({ path, text }) => [path, contentOf(path, text)])));
   for (const root of [...MAPPED, '.']) {
     const pathsWith = (state: State): string[] =>
       files
@@ -113,6 +132,10 @@ test.each(SEEDS)('the summary names every untracked file in the output of the ra
   const markers = new Set(built.flatMap(([, bytes]) => markersIn(bytes)));
   const published = files.filter((_, number) => markers.has(number));
   expect(published.map(({ path }) => path)).toEqual(expect.arrayContaining(['charts/db/Chart.yaml', 'one.yaml', 'home/named.yaml']));
+
+  expect(published.filter(({ path }) => path in HIDDEN || path.endsWith('.bak'))).toEqual([]);
+  const hidden = files.filter(({ path, state }) => path in HIDDEN && state === 'tracked');
+  expect(hidden.filter(({ path }) => !output.includes(`${path} (`))).toEqual([]);
 
   const lines = output.split(/^Left out|^Wrote/m)[0]!.split(/\n */);
   const untracked = published.filter(({ state }) => state !== 'tracked');

@@ -1,0 +1,123 @@
+/**
+ * Takes what an author hid out of a scan: scenarios that structure.json doesn't list, Jekyll's drafts, editors' backups and archives of
+ * the lab's results. hidden-uses.ts puts back those that the published course uses.
+ */
+import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { frontMatterOf } from '../pages/front-matter.ts';
+import { kindOf, originalOf } from './content.ts';
+import { whyFileGenerated } from './generated.ts';
+import { ANSWERS, matcherOf } from './home.ts';
+import { foldersAbove, isMarkdown, pathInside, textOf } from './paths.ts';
+import { DRAFT, FILE_BYTES_MAX, leaveOut, type FoundFile, type Hiding, type Scan } from './scan.ts';
+import { hasResultsInside, isZip } from './secrets.ts';
+
+export const UNLISTED_SCENARIO = "scenario that structure.json doesn't list";
+export const UNLISTED_FOLDER = "in a folder of scenarios that structure.json doesn't list";
+export const BACKUP = 'backup file';
+const RESULTS_ARCHIVE = 'archive with results or a cluster that the lab saved';
+
+const BACKUP_NAMES = [
+  // Vim, Emacs, nano and Office
+  /~$|^#.+#$|\.sw[nop]$|\.save(\.\d+)?$|^~\$/,
+  // Other editors, sed, patch and merge tools
+  /\.(bak\d*|bkp|orig|rej)$|\.bak\.\w+$|\.\w+\.(old|tmp)$|___jb_(old|tmp)___$/i,
+  // git mergetool
+  /[._](BACKUP|BASE|LOCAL|REMOTE)[._]\d+(\.\w+)?$/,
+];
+/** Jekyll reads YAML 1.1, in which these words are false too. */
+const UNPUBLISHED = /^["']?published["']? *: *(false|no|off)\s*(#|$)/im;
+
+/** By their full paths, the folders that are or contain scenarios, each with the reason if it's hidden. */
+export type ScenarioFolders = ReadonlyMap<string, string | undefined>;
+
+export interface HidingRules {
+  readonly scenarioFolders: ScenarioFolders;
+  /** The patterns of `files.include`, relative to `filesFolder`. */
+  readonly include: readonly string[];
+  readonly filesFolder: string;
+  /** The full paths of the entries of `pages` in course.yaml. */
+  readonly pages: readonly string[];
+}
+
+const isBackup = (path: string): boolean => BACKUP_NAMES.some((pattern) => pattern.test(posix.basename(path)));
+
+function startOf(source: string): Buffer {
+  const start = Buffer.alloc(4);
+  const descriptor = openSync(source, 'r');
+  try {
+    readSync(descriptor, start);
+    return start;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function whyContentHidden(path: string, { source, sizeBytes }: FoundFile): string | undefined {
+  if (sizeBytes > FILE_BYTES_MAX) return undefined;
+  if (isBackup(path) && /\.md\b/i.test(path) && kindOf(textOf(readFileSync(source)))) return ANSWERS;
+  if (/\.(mdx?|markdown|html?)$/i.test(path)) return UNPUBLISHED.test(frontMatterOf(textOf(readFileSync(source)))) ? DRAFT : undefined;
+  if (!isZip(startOf(source))) return undefined;
+  const bytes = readFileSync(source);
+  return !whyFileGenerated(path, bytes) && hasResultsInside(bytes) ? RESULTS_ARCHIVE : undefined;
+}
+
+/** The scan's own folder never counts as hidden, because the author named it. */
+function hidingByPath(root: string, path: string, scenarioFolders: ScenarioFolders): Hiding | undefined {
+  if (isBackup(path)) return { reason: BACKUP, top: path };
+  const above = foldersAbove(path).slice(0, -1);
+  let unlisted: Hiding | undefined;
+  for (const folder of above.filter((each) => scenarioFolders.has(join(root, each)))) {
+    const reason = scenarioFolders.get(join(root, folder));
+    if (reason === undefined) break;
+    unlisted = { reason: unlisted?.reason ?? reason, top: folder };
+  }
+  const drafts = above.find((folder) => posix.basename(folder) === '_drafts');
+  return unlisted ?? (drafts === undefined ? undefined : { reason: DRAFT, top: drafts });
+}
+
+function hidingOf(root: string, path: string, file: FoundFile, { scenarioFolders }: HidingRules): Hiding | undefined {
+  const byPath = hidingByPath(root, path, scenarioFolders);
+  const byContent = whyContentHidden(path, file);
+  if (byContent && (!byPath || byContent !== DRAFT)) return { reason: byContent, top: path };
+  const target = pathInside(root, file.source) ?? path;
+  if (byPath || target === path) return byPath;
+  // A symbolic link is hidden with its target, unless it's among the scenarios that are shown.
+  const ofTarget = hidingByPath(root, target, scenarioFolders);
+  const isAmongShown = foldersAbove(path).some((folder) => folder !== '.' && scenarioFolders.has(join(root, folder)));
+  if (!ofTarget || (isAmongShown && ofTarget.reason !== BACKUP)) return undefined;
+  return { reason: ofTarget.reason, top: path };
+}
+
+/** Whether course.yaml asks for a hidden file. A pattern has to name what is hidden, so `labs` or `*.md` doesn't publish a draft. */
+function isAskedFor(full: string, { reason, top }: Hiding, { include, filesFolder, pages }: HidingRules): boolean {
+  const isPage = reason === UNLISTED_FOLDER && isMarkdown(full);
+  if (isPage && pages.some((entry) => pathInside(entry, full) !== undefined)) return true;
+  const naming = include.filter((pattern) => pattern.split('/').includes(posix.basename(top)) || isBackup(pattern));
+  const inFiles = pathInside(filesFolder, full);
+  return naming.length > 0 && inFiles !== undefined && matcherOf(naming)(inFiles);
+}
+
+/** Returns the lesson or task that a file translates, which decides whether both are hidden. */
+function translatedIn({ files }: Scan, path: string): string | undefined {
+  const original = originalOf(path) === path ? undefined : files.get(originalOf(path));
+  const isContent = original && original.sizeBytes <= FILE_BYTES_MAX && kindOf(textOf(readFileSync(original.source)));
+  return isContent ? originalOf(path) : undefined;
+}
+
+export function dropHidden(scan: Scan, root: string, rules: HidingRules): void {
+  const found = [...scan.files].map(([path, file]) => {
+    const deciding = translatedIn(scan, path) ?? path;
+    return { path, file, deciding, isListed: file.isListed || scan.files.get(deciding)!.isListed };
+  });
+  const hidings = new Map(found.map(({ path, file }) => [path, hidingOf(root, path, file, rules)]));
+  for (const { path, file, deciding, isListed } of found) {
+    const hiding = hidings.get(deciding) ?? hidings.get(path);
+    if (!hiding) continue;
+    const isKept = isListed || isAskedFor(join(root, deciding), hiding, rules);
+    if (!isKept) {
+      leaveOut(scan, path, hiding.reason);
+      scan.hidden.set(path, { ...file, hiding });
+    } else if (hiding.reason === UNLISTED_SCENARIO) scan.files.set(path, { ...file, hiding });
+  }
+}
