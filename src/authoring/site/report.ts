@@ -5,7 +5,7 @@ import type { Problem } from '#lessons';
 import { problemLine } from '../folder/course-error.ts';
 import { sizeText, UNUSED_MEDIA } from '../folder/home.ts';
 import { pagesIn } from '../folder/output-folder.ts';
-import { isMarkdown, relativePath } from '../folder/paths.ts';
+import { foldersAbove, isMarkdown, relativePath } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import type { PublishedPages } from '../pages/publish.ts';
 import { COURSE_FILE } from '../settings/course-file.ts';
@@ -54,11 +54,13 @@ export function amountOf(files: Readonly<Record<string, Uint8Array | string>>): 
 function hiddenLines(hidden: ReadonlyMap<string, string>, isVerbose: boolean): string[] {
   const paths = [...hidden.keys()].sort();
   const isShort = isVerbose || paths.length <= SHOWN.hidden;
-  return grouped(paths, (path) => hidden.get(path)!).flatMap(([reason, same]) =>
-    grouped(same, (path) => (isShort || !path.includes('/') ? path : posix.dirname(path))).map(([folder, inside]) =>
+  return grouped(paths, (path) => hidden.get(path)!).flatMap(([reason, same]) => {
+    const folders = new Set(isShort ? [] : same.map(posix.dirname).filter((folder) => folder !== '.'));
+    const groups = grouped(same, (path) => foldersAbove(path).findLast((folder) => folders.has(folder)) ?? path);
+    return groups.map(([folder, inside]) =>
       inside.length > 1 ? `${inside.length} files in ${folder}/ (${reason})` : `${inside[0]} (${reason})`,
-    ),
-  );
+    );
+  });
 }
 
 const MAPPING_KINDS = { git: 'Git repository', charts: 'chart repository', folder: 'downloads', file: 'download' } as const;

@@ -145,3 +145,28 @@ test('courses keep their titles, and a repeated entry gets a warning that fails 
   expect(output.match(/^ +course\.yaml/gm)).toHaveLength(1);
   expect((await readCourse(folder)).foundScenarios.warnings).toEqual([]);
 });
+
+test.each<[Files, string[]]>([
+  [{}, []],
+  [{ 's/a.md': '```\ncp /root/b.yaml.bak b.yaml\n```{{exec}}\n\nNext.' }, ['/root/b.yaml.bak']],
+  [{ 's/a.md': '```plain\nls\n```{{exec}}\n\n`diff b.yaml b.yaml.bak`{{exec}}' }, ['/root/b.yaml.bak']],
+  [{ 's/setup.sh': 'mv ~/b.yaml.bak /etc' }, ['/root/b.yaml.bak']],
+])("a scenario's wildcard copies a backup only if its commands name it (%#)", async (files, backups) => {
+  const { foundScenarios } = await read({
+    's/index.json': index({ intro: { text: 'a.md', background: 'setup.sh' }, assets: { host01: [{ file: '*' }] } }),
+    ...empty('s/a.md s/setup.sh s/assets/b.yaml s/assets/b.yaml.bak'),
+    ...files,
+  });
+  expect(
+    foundScenarios.playable
+      .get('s/index.json')!
+      .assets.map(({ path }) => path)
+      .sort(),
+  ).toEqual(['/root/b.yaml', ...backups]);
+});
+
+test('a long list of hidden files gets one line for each folder', async () => {
+  const many = Object.fromEntries(Array.from({ length: 50 }, (_, at) => [`exam/k8s/${at}.yaml`, '']));
+  const { output } = await buildPages(folderWith({ ...EXAM, ...many }));
+  expect(output).toContain("\n  56 files in exam/ (scenario that structure.json doesn't list)\n  exam/k8s/pod.yaml~ (backup file)\n");
+});
