@@ -8,9 +8,10 @@ import { readAllowed } from '../folder/scan.ts';
 import { readContent } from '../site/read-content.ts';
 import { checkLesson, checkTask, completes, type CheckedFile } from './check-file.ts';
 import type { StartCluster } from './cluster.ts';
+import { reportUnplayed } from './lessons/unplayed.ts';
 import { PageCheck } from './page-check.ts';
 import type { Report } from './report.ts';
-import { checkScenario } from './scenarios/scenario-check.ts';
+import { checkScenario } from './scenarios/check-scenario.ts';
 import type { Selected } from './selection.ts';
 
 export class CourseCheck {
@@ -60,6 +61,7 @@ export class CourseCheck {
       const file = this.#file(path, id);
       await completes(file.report, () => {
         const content = read(text, path, seed);
+        reportUnplayed(content, file);
         return 'steps' in content ? checkLesson(content, file, this.start) : checkTask(content, file, this.start);
       });
     }

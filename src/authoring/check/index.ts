@@ -74,8 +74,12 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
     const course = await readCourse(folder, { files: values.files, tracked: values.tracked });
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
     if (names.length === 0)
-      for (const { file, line, message } of [...course.warnings, ...course.foundScenarios.warnings, ...siteDownloadWarnings(course)])
-        report.forFile(file).add({ level: 'warning', at: line, message });
+      for (const { file, line, message, neverFails } of [
+        ...course.warnings,
+        ...course.foundScenarios.warnings,
+        ...siteDownloadWarnings(course),
+      ])
+        report.forFile(file).add({ level: neverFails ? 'skipped' : 'warning', at: line, message });
     for (const file of selectFiles(course, names)) {
       await check.check(file);
       if (values.fresh) check.closeCluster();

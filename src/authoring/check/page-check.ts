@@ -3,6 +3,7 @@ import { errorMessage } from '#stdlib';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { codeInMarkdown } from '../pages/markdown/find-code.ts';
 import type { CheckedFile } from './check-file.ts';
+import { Claims } from './claims.ts';
 import type { StartCluster } from './cluster.ts';
 import type { CourseWithFiles } from './find-cure.ts';
 import { Failure } from './finding.ts';
@@ -66,7 +67,13 @@ export class PageCheck {
     const imitations = new Imitations(workspace.cluster, this.course.images);
     // What the cluster starts with isn't the first page's doing.
     await imitations.started();
-    return { workspace, imitations, resumer: await Resumer.start(workspace), guesses: new Guesses() };
+    return {
+      workspace,
+      imitations,
+      resumer: await Resumer.start(workspace),
+      guesses: new Guesses(),
+      claims: new Claims(workspace.cluster),
+    };
   }
 
   /** Repairs what the previous page has broken, or else replaces the cluster. */

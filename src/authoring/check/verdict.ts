@@ -32,6 +32,11 @@ const REMARKS_SHOWN = 2;
 /** How much of each end of a long message is kept. kubectl puts the reason last, after the object. */
 const END_LENGTH = 120;
 const COMPLAINT = /error|fail|fatal|denied|invalid|unable|cannot|can't|doesn't|not found|no such|refused|timed out/i;
+/** Matches the lines that sound like a complaint, but don't end a command. */
+const HARMLESS =
+  /^\W*(?:warn(?:ing)?\b|[EWI]\d{4} |W: |debconf: |(?:error: )?Unable to use a TTY|Defaulted container |If you don't see a command prompt|All commands and output from)/i;
+/** Matches what kubectl adds after the output of a command that has failed in a pod. */
+const POD_ENDING = /^(?:command terminated with exit code|pod \S+ terminated \(|pod "\S+" deleted|Session ended)/;
 
 export function oneLine(text: string): string {
   const line = text.trim().split('\n', 1)[0]!.replace(/\s+/g, ' ').replace(/\.$/, '');
@@ -40,12 +45,15 @@ export function oneLine(text: string): string {
 
 /** Returns the line of a failed command's output that says what went wrong, if there is one. */
 export function errorIn(output: string): string | undefined {
-  const lines = output
+  const printed = output
     .trimEnd()
     .replace(/: *\n\* /g, ': ')
     .split('\n');
-  const complaints = lines.filter((line) => COMPLAINT.test(line) && !/^(?:Warning:|E\d{4} )/.test(line));
-  const line = complaints.find((each) => /^error\b/i.test(each)) ?? complaints[0];
+  const lines = printed.filter((line) => line.trim() && !HARMLESS.test(line) && !POD_ENDING.test(line));
+  const complaints = lines.filter((line) => COMPLAINT.test(line));
+  const ending = printed.findLast((line) => POD_ENDING.test(line));
+  const lastInPod = ending && (lines.length > 0 ? `${lines.at(-1)} … ${ending}` : ending);
+  const line = complaints.find((each) => /^error\b/i.test(each)) ?? complaints[0] ?? lastInPod;
   // kubectl may describe the object in between.
   return line && oneLine(line.endsWith(':') && line !== lines.at(-1) ? `${line} … ${lines.at(-1)}` : line);
 }

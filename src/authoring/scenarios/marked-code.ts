@@ -155,9 +155,3 @@ export function replaceCode(markdown: string, editorFolder: string, replace: Rep
   endProse(lines.length);
   return parts.join('\n');
 }
-
-export function codeIn(markdown: string, editorFolder: string): MarkedCode[] {
-  const found: MarkedCode[] = [];
-  replaceCode(markdown, editorFolder, (code) => String(found.push(code)));
-  return found;
-}

@@ -12,7 +12,12 @@ export function readTexts(text: string, file: string): { files: CourseFiles; pro
   const lines = new Map(places.map(({ name, line }) => [name, line]));
   const { texts, errors, warnings } = checkTexts(value as Record<string, string>);
   const located = (remarks: typeof errors): Problem[] =>
-    remarks.map(([key, message]) => ({ file, line: lines.get(key) ?? 1, message: `"${key}": ${message}` }));
+    remarks.map(([key, message, mayBeOutdated]) => ({
+      file,
+      line: lines.get(key) ?? 1,
+      message: `"${key}": ${message}`,
+      neverFails: mayBeOutdated,
+    }));
   const files = { [TEXTS_FILE]: Buffer.from(JSON.stringify(texts)) };
   return { files, problems: [...problems, ...located(errors)], warnings: located(warnings) };
 }

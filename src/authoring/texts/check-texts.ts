@@ -3,7 +3,8 @@ import { parseMessage, placeholdersIn } from '#texts/message-format.ts';
 import type { FlatTexts } from '#texts/overlay.ts';
 import { englishByPath, keyOf } from './english-texts.ts';
 
-function problemsOf(key: string, text: string, english: string): string[] {
+/** `mistakes` are wrong in every release. `mismatches` also arise when a release changes the placeholders of a text. */
+function problemsOf(key: string, text: string, english: string): Record<'mismatches' | 'mistakes', string[]> {
   const [found, expected] = [placeholdersIn(parseMessage(text)), placeholdersIn(parseMessage(english))];
   const lacking = (these: typeof found, those: typeof found): string[] =>
     these.filter(({ argument }) => !those.some((each) => each.argument === argument)).map(({ argument }) => `{${argument}}`);
@@ -12,15 +13,20 @@ function problemsOf(key: string, text: string, english: string): string[] {
     .join('');
   const named = (literal.match(/\{[a-z]\w*\}/gi) ?? []).filter((name) => !english.includes(name));
   const printed = expected.filter(({ cases }) => cases.size === 0);
-  return [
-    ...[...lacking(found, expected), ...named].map((name) => `there is no placeholder ${name}`),
+  const mismatches = [
+    ...lacking(found, expected).map((name) => `there is no placeholder ${name}`),
     ...lacking(printed, found).map((name) => `the placeholder ${name} is missing`),
+  ];
+  const mistakes = [
+    ...named.map((name) => `there is no placeholder ${name}`),
     ...(key.startsWith('site.') && found.some(({ kind }) => kind) ? ['the site supports only plain placeholders, such as {0}'] : []),
     ...(key.startsWith('live.') && found.some(({ kind }) => kind) ? ['live.js supports only plain placeholders, such as {0}'] : []),
   ];
+  return { mismatches, mistakes };
 }
 
-type Remark = readonly [key: string, message: string];
+/** `mayBeOutdated` says that the text may be right for another release. */
+type Remark = readonly [key: string, message: string, mayBeOutdated?: boolean];
 
 interface CheckedTexts {
   /** The usable texts, by the paths that the page looks up. */
@@ -42,13 +48,14 @@ export function checkTexts(given: FlatTexts): CheckedTexts {
     if (text === '') continue;
     const english = englishByKey.get(key);
     if (english === undefined) {
-      warnings.push([key, 'this release has no such key ("tabernetes texts" lists them)']);
+      warnings.push([key, 'this release has no such key ("tabernetes texts" lists them)', true]);
       continue;
     }
     try {
-      const problems = [...new Set(problemsOf(key, text, english))];
+      const { mismatches, mistakes } = problemsOf(key, text, english);
+      const problems = [...new Set([...mistakes, ...mismatches])];
       if (problems.length === 0) usable.set(key, text);
-      else warnings.push([key, `${problems.join(', ')}, so the English text is used: ${JSON.stringify(english)}`]);
+      else warnings.push([key, `${problems.join(', ')}, so the English text is used: ${JSON.stringify(english)}`, mistakes.length === 0]);
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       errors.push([key, error.message]);

@@ -5,11 +5,12 @@
 import { posix } from 'node:path';
 import { fillPlaceholders, kindOfCommand, placeholdersIn, startsWithVariable, valuesFor } from '#code-blocks';
 import type { CheckedFile } from '../check-file.ts';
+import type { Claims } from '../claims.ts';
 import { cureForFailure, cureForPod, missingAddon, missingPathIn, type CourseWithFiles } from '../find-cure.ts';
 import type { Finding } from '../finding.ts';
 import { gapsInOutput, gapText } from '../gaps.ts';
 import type { Imitations } from '../imitations.ts';
-import { emptyVerdict, errorIn, oneLine, type Verdict } from '../verdict.ts';
+import { emptyVerdict, errorIn, oneLine, type Remark, type Verdict } from '../verdict.ts';
 import { folderWithAll, pathsReadBy, writesFile } from './command-paths.ts';
 import { mentions, type Guesses } from './guesses.ts';
 import { whyInvalid } from './manifests.ts';
@@ -38,6 +39,7 @@ export interface Session {
   readonly resumer: Resumer;
   readonly guesses: Guesses;
   readonly imitations: Imitations;
+  readonly claims: Claims;
 }
 
 interface Filled {
@@ -64,6 +66,8 @@ export class PagePlayer {
   readonly #verdict: Verdict;
   readonly #ownValues: OwnValues;
   readonly #commands: readonly PageCommand[];
+  /** The skipped steps that the lab probably doesn't need. They're the least of the doubts. */
+  readonly #unneeded: Remark[] = [];
   /** The reader's finding about the last command's failure. It's held back until its level is known. */
   #failure: Finding | undefined;
   #failuresInRow = 0;
@@ -96,11 +100,15 @@ export class PagePlayer {
       }
     }
     await this.reader.leave();
+    const claims = await this.session.claims.take();
+    for (const { line, message } of claims) this.file.report.add({ level: 'result', at: line, message });
+    this.#verdict.remarks.unshift(...claims);
     if (!this.#isClusterGone) await this.#validateManifests();
     for (const { text, line } of hiddenCommands(this.file.text, this.file.page)) {
       this.#skip(line, `needs a value for ${variablesIn(text).join(', ')}: ${titleOf(text)}`);
       this.#verdict.cures.push({ values: valuesToSet(text) });
     }
+    this.#verdict.doubts.push(...this.#unneeded);
     return this.#verdict;
   }
 
@@ -120,7 +128,7 @@ export class PagePlayer {
   #skipUnneeded({ text, line }: PageCommand, reason: string): void {
     this.hasImprovised = true;
     this.file.report.add({ level: 'skipped', at: line, message: `${reason}: ${titleOf(text)}` });
-    this.#verdict.remarks.push({ line, message: `skipped, because it ${reason}` });
+    this.#unneeded.push({ line, message: `skipped, because it ${reason}` });
   }
 
   /** Fills a command's placeholders from course.yaml, and else from the cluster. */
@@ -195,21 +203,22 @@ export class PagePlayer {
     const kind = kindOfCommand(text);
     // `check` saves a file that the page shows, which is what the reader does in the editor.
     const isShown = kind === 'editor' && [...manifests, ...sources].some(({ name }) => mentions(text, name));
-    const list = isShown || kind === 'exit' ? this.#verdict.remarks : this.#verdict.doubts;
+    const list = isShown || kind === 'exit' ? this.#unneeded : this.#verdict.doubts;
     list.push({ line, message: `skipped, because it ${reason}` });
     if (kind !== 'query') this.session.guesses.addSkip();
     const constants = placeholders.filter((each) => !isCopiedName(each) && !DIFFERS_BY_CLUSTER.test(each));
     if (constants.length > 0) this.#verdict.cures.push({ values: Object.fromEntries(constants.map((each) => [each, ''])) });
   }
 
-  /** Notes what the cluster shows after a command: imitated images, missing add-ons and pods that a setting would start. */
+  /** Notes what the cluster shows after a command: imitated images, waiting claims, missing add-ons and pods that a setting would start. */
   async #noteCluster({ text, line }: PageCommand, { output, stuckPods }: Played, fails: boolean): Promise<void> {
-    const { workspace, imitations } = this.session;
+    const { workspace, imitations, claims } = this.session;
     const { doubts, cures } = this.#verdict;
     const started = kindOfCommand(text) === 'query' ? undefined : await imitations.started();
     const imitated = this.#isImitated ? undefined : (started ?? (await imitations.asked(text, output)));
     if (imitated) doubts.unshift({ line, message: imitated });
     this.#isImitated ||= imitated !== undefined;
+    await claims.look({ line }, fails);
     if (fails) return;
     for (const pod of stuckPods) {
       const cure = await cureForPod(workspace, this.course, pod);

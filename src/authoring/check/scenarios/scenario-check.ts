@@ -1,32 +1,47 @@
 /**
- * Plays a scenario on its own cluster: each page's setup, its marked commands and its verify script. The format has no field for a
- * solution, so if the marked commands don't pass a step, the step's other blocks of commands are tried too.
+ * Plays a scenario once: each page's setup, its commands and its verify script. The format has no field for a solution, so if the
+ * commands with {{exec}} don't pass a step, the step's other blocks are taken for it. Any other command without {{exec}} is optional.
  *
  * A scenario has no mark for a command that is meant to fail, so its failures are warnings, and its verify scripts have the last word.
  */
-import { kindOfCommand, readBlock, runsUntilStopped } from '#code-blocks';
+import { kindOfCommand, runsUntilStopped } from '#code-blocks';
 import { applyEdit, type Verdict as Result } from '#scenarios';
 import { errorMessage } from '#stdlib';
-import type { FolderCourse } from '../../folder/read-course.ts';
-import { codeIn, type MarkedCode } from '../../scenarios/marked-code.ts';
+import type { MarkedCode } from '../../scenarios/marked-code.ts';
 import type { FolderScenario, ScenarioPage } from '../../scenarios/read-scenario.ts';
-import type { StartCluster } from '../cluster.ts';
+import { Claims } from '../claims.ts';
 import type { Cure } from '../cure.ts';
 import { cureForUrl } from '../find-cure.ts';
 import type { Finding } from '../finding.ts';
 import { gapsInCluster, gapsInOutput, gapText } from '../gaps.ts';
-import { Imitations } from '../imitations.ts';
+import type { Imitations } from '../imitations.ts';
 import type { Report } from '../report.ts';
-import { emptyVerdict, errorIn, type Remark, type Stop, type Verdict } from '../verdict.ts';
+import { errorIn, type Remark, type Stop, type Verdict } from '../verdict.ts';
 import { needsOf } from './needs.ts';
-import { ScenarioSession, type Typed } from './session.ts';
+import { pageCode, type PageCode } from './page-code.ts';
+import type { ScenarioSession, Typed } from './session.ts';
 
 /** How long to wait before a failed verify script gets its second try. */
 const RETRY_AFTER_MS = 45_000;
 const SHOWN_LINES = 4;
 const SHOWN_LENGTH = 200;
+const CTRL_C = '\x03';
+/** Matches the errors of a mistyped command. Any other failure of an optional one may come from a task that is left to the reader. */
+const TYPO = /\bunknown (?:shorthand )?flag: |\bunknown command "[^]*Did you mean/;
 
 type Place = { readonly file: string; readonly line: number };
+
+/** One play of a scenario, and what has come of it. */
+export interface Play {
+  /** Whether it includes the optional commands. */
+  readonly playsAll: boolean;
+  readonly verdict: Verdict;
+  /** The commands and findings. They're held back, because only one play is reported. */
+  readonly log: ((report: Report) => void)[];
+  /** The warnings that an earlier optional command may have caused. */
+  readonly warnings: Remark[];
+  hasPlayedOptional: boolean;
+}
 
 const shortened = (text: string): string =>
   text
@@ -36,17 +51,26 @@ const shortened = (text: string): string =>
 const lastLines = (output: string): string[] => output.split('\n').filter(Boolean).slice(-SHOWN_LINES).map(shortened);
 const lineWith = (text: string, part: string): number => text.slice(0, Math.max(0, text.indexOf(part))).split('\n').length;
 
+const changesLab = ({ action }: MarkedCode): boolean => action.kind === 'run' || action.kind === 'edit';
+
 function cureFor(gap: string, command: string): Cure | undefined {
   const url = /^outside URL: (https?:\/\/\S+)/.exec(gap)?.[1]?.replace(/\/index\.yaml$/, '');
   return url ? cureForUrl(command, url) : undefined;
 }
 
-class ScenarioCheck {
+export class ScenarioCheck {
   /** The commands that have failed. The scenario has stopped there, unless its verify scripts show that it works anyway. */
   readonly #failures: (Stop & Place)[] = [];
   /** What the lab lacks, and what the scenario has certainly asked for. */
   readonly #needed: Remark[] = [];
-  readonly #skipped: Remark[] = [];
+  /** The commands that weren't played, and the optional ones that have failed. */
+  readonly #unconfirmed: Remark[] = [];
+  readonly #typos: Stop[] = [];
+  readonly #played = new Set<PageCode>();
+  /** The optional code that has waited for input. */
+  readonly #interactive = new Set<PageCode>();
+  readonly #claims: Claims;
+  readonly #verdict: Verdict;
   /** Whether each gap so far is certain. */
   readonly #gaps = new Map<string, boolean>();
   readonly #seenEvents = new Set<string>();
@@ -57,10 +81,12 @@ class ScenarioCheck {
 
   constructor(
     private readonly session: ScenarioSession,
-    private readonly report: Report,
-    private readonly verdict: Verdict,
+    private readonly outcome: Play,
     private readonly imitations: Imitations,
-  ) {}
+  ) {
+    this.#verdict = outcome.verdict;
+    this.#claims = new Claims(session.cluster);
+  }
 
   get #scenario(): FolderScenario {
     return this.session.scenario;
@@ -68,26 +94,43 @@ class ScenarioCheck {
 
   async play(): Promise<void> {
     const { pages } = this.#scenario;
-    const { stops, doubts, remarks } = this.verdict;
+    const { stops, doubts, remarks } = this.#verdict;
     for (const [index, page] of pages.entries()) await this.#playPage(page, index);
+    const claims = await this.#claims.take();
+    for (const claim of claims) this.#add('result', { file: claim.file!, line: claim.line }, claim.message);
     for (const page of pages) await this.#probeScripts(page);
+    doubts.push(...this.#unconfirmed);
     if (stops.length === 0 && this.#solved > 0 && !this.#isIncomplete) {
       remarks.unshift(...this.#failures.map((each) => ({ ...each, message: `the steps pass in spite of: ${each.message}` })));
-      remarks.push(...this.#skipped, ...this.#needed);
-      return;
+      remarks.push(...this.#needed);
+    } else {
+      for (const failure of this.#failures) if (failure.gap) this.#add('warning', failure, failure.message);
+      stops.unshift(...this.#failures);
+      doubts.push(...this.#needed);
     }
-    for (const failure of this.#failures) if (failure.gap) this.#add('warning', failure, failure.message);
-    stops.unshift(...this.#failures);
-    doubts.push(...this.#skipped, ...this.#needed);
+    stops.unshift(...this.#typos);
+    remarks.unshift(...claims);
+    if (this.#played.size === 0) doubts.push({ line: 1, message: 'no page has a command to play' });
+  }
+
+  #log(level: Finding['level'], { file, line }: Place, message: string, output = ''): void {
+    const finding = { level, at: line, message: [message, ...lastLines(output)].join('\n') };
+    this.outcome.log.push((report) => report.forFile(file).add(finding));
   }
 
   #add(level: Finding['level'], { file, line }: Place, message: string, output = ''): void {
-    this.report.forFile(file).add({ level, at: line, message: [message, ...lastLines(output)].join('\n') });
+    if (level === 'warning') this.outcome.warnings.push({ file, line, message });
+    this.#log(level, { file, line }, message, output);
+  }
+
+  #skip(place: Place, reason: string, command: string): void {
+    this.#add('skipped', place, `${reason}: ${shortened(command)}`);
+    this.#unconfirmed.push({ ...place, message: `skipped, because it ${reason}` });
   }
 
   #warn(place: Place, message: string, output?: string): void {
     this.#add('warning', place, message, output);
-    this.verdict.remarks.push({ ...place, message });
+    this.#verdict.remarks.push({ ...place, message });
   }
 
   /** With `isCertain`, the gap has made something fail. Otherwise it may be in a branch that doesn't run, or not matter. */
@@ -96,26 +139,36 @@ class ScenarioCheck {
     this.#gaps.set(gap, isCertain);
     this.#add('lacks', place, gap);
     const cure = cureFor(gap, command);
-    if (cure) this.verdict.cures.push(cure);
+    if (cure) this.#verdict.cures.push(cure);
     // `Imitations` speaks of stand-ins.
-    if (!gap.startsWith('image: a stand-in')) (isCertain ? this.#needed : this.verdict.remarks).push({ ...place, message: gapText(gap) });
+    if (!gap.startsWith('image: a stand-in')) (isCertain ? this.#needed : this.#verdict.remarks).push({ ...place, message: gapText(gap) });
   }
 
-  #noteTyped(place: Place, { command, state, exitCode, output, leftSession }: Typed): void {
+  #noteOptionalFailure(place: Place, { marker, maySolve, isInline }: PageCode, message: string, output: string): void {
+    if (marker === 'fails') return;
+    const error = errorIn(output) ?? message;
+    const isTypo = maySolve && !isInline && TYPO.test(output);
+    this.#log(isTypo ? 'warning' : 'result', place, message, output);
+    if (isTypo) this.#typos.push({ ...place, level: 'warning', message: error });
+    else this.#unconfirmed.push({ ...place, message: `a command without {{exec}} fails: ${error}` });
+  }
+
+  /** `optional` is the code that has the command, if the scenario may work without it. */
+  #noteTyped(place: Place, { command, state, exitCode, output, leftSession }: Typed, optional?: PageCode): void {
     // It's no warning, because a scenario's learners know that they type in a shell.
     if (leftSession) this.#add('result', place, leftSession);
-    this.report.forFile(place.file).command(place.line, command, output);
+    this.outcome.log.push((report) => report.forFile(place.file).command(place.line, command, output));
     const gaps = gapsInOutput(command, output);
     for (const gap of gaps) this.#noteGap(place, gap, command, Boolean(exitCode) || /^(program|outside URL)/.test(gap));
     if (state === 'waiting' || kindOfCommand(command) === 'editor') {
-      this.#isIncomplete = true;
-      this.#add('skipped', place, `waits for input: ${shortened(command)}`);
-      this.#skipped.push({ ...place, message: 'skipped, because it waits for input' });
-      return;
+      if (optional) this.#interactive.add(optional);
+      else this.#isIncomplete = true;
+      return this.#skip(place, 'waits for input', command);
     }
     const hangs = state === 'running' && !runsUntilStopped(command);
     if (!hangs && !exitCode) return;
     const message = `${hangs ? "doesn't end" : `exit code ${exitCode}`}: ${shortened(command)}`;
+    if (optional) return this.#noteOptionalFailure(place, optional, message, output);
     const gap = hangs ? undefined : gaps[0];
     if (!gap) this.#add('warning', place, message, output);
     this.#failures.push({ ...place, level: 'warning', message: errorIn(output) ?? message, gap: gap && gapText(gap) });
@@ -129,10 +182,14 @@ class ScenarioCheck {
     // A missing URL is left to the probes, which know its line and its command.
     for (const gap of gapsInOutput('', output).filter((each) => !each.startsWith('outside URL')))
       this.#noteGap({ file, line: lineWith(background, gap.replace(/^\w+: /, '')) }, gap, '', state !== 'ready');
-    if (state === 'unfinished') this.#warn({ file, line: 1 }, 'the setup is still running at its time limit', output);
+    if (state === 'unfinished') {
+      const message = 'the setup is still running at its time limit';
+      this.#add('warning', { file, line: 1 }, message, output);
+      this.#unconfirmed.push({ file, line: 1, message });
+    }
     if (state !== 'failed') return;
     this.#add('warning', { file, line: 1 }, 'the setup fails', output);
-    this.verdict.stops.push({
+    this.#verdict.stops.push({
       file,
       line: 1,
       level: 'warning',
@@ -140,51 +197,76 @@ class ScenarioCheck {
     });
   }
 
-  async #playCode({ text, line, action }: MarkedCode, file: string): Promise<void> {
+  async #playMarked(code: PageCode, file: string): Promise<void> {
+    const { text, line, action } = code;
     const { lab, settle } = this.session.cluster;
+    // A command that doesn't end has been stopped already.
+    if (action.kind === 'keys' && action.keys !== CTRL_C) this.#skip({ file, line }, 'sends keys', text);
+    if (!changesLab(code)) return;
+    this.#played.add(code);
     if (action.kind === 'run')
       for (const typed of await this.session.run(text, action.target)) this.#noteTyped({ file, line: line + typed.line }, typed);
-    if (action.kind === 'keys') this.#add('skipped', { file, line }, `sends keys: ${shortened(text)}`);
     if (action.kind === 'edit')
       await settle(applyEdit(lab.files, action.edit)).catch((error: unknown) => this.#warn({ file, line }, errorMessage(error)));
+    await this.#claims.look({ file, line });
   }
 
-  /** Runs the blocks that have no {{exec}}, but get a Run button or can be pasted. Returns whether there were any. */
-  async #playUnmarked(codes: readonly MarkedCode[], file: string): Promise<boolean> {
-    const commands = codes.flatMap(({ text, line, info, isInline, action }) => {
-      const isCandidate = action.kind === 'unmarked' || action.kind === 'copy';
-      const block = isCandidate ? readBlock(text, { language: /^[\w-]*/.exec(info)![0], isInline }) : undefined;
-      // The page doesn't say how a manifest gets into the cluster.
-      if (block?.kind === 'manifest' || (block?.kind === 'commands' && block.placeholders.length > 0)) this.#isIncomplete = true;
-      if (block?.kind !== 'commands') return [];
-      const isComplete = (command: string): boolean => !block.placeholders.some((placeholder) => command.includes(placeholder));
-      return block.commands.filter((each) => isComplete(each.text)).map((each) => ({ text: each.text, line: line + each.line }));
-    });
-    for (const { text, line } of commands) for (const typed of await this.session.run(text)) this.#noteTyped({ file, line }, typed);
-    return commands.length > 0;
+  /** Runs the commands of code that has no {{exec}}, but gets a Run button or can be pasted. */
+  async #playUnmarked(code: PageCode, file: string, isOptional: boolean): Promise<void> {
+    for (const { text, line, placeholders } of code.commands) {
+      if (placeholders.length > 0) continue;
+      this.#played.add(code);
+      this.outcome.hasPlayedOptional ||= isOptional;
+      for (const typed of await this.session.run(text)) this.#noteTyped({ file, line }, typed, isOptional ? code : undefined);
+      await this.#claims.look({ file, line }, code.marker === 'fails');
+    }
+  }
+
+  #noteUnplayed(code: PageCode, file: string): void {
+    for (const { text, line, placeholders } of code.commands) {
+      if (placeholders.length > 0) this.#skip({ file, line }, `needs a value for ${placeholders.join(', ')}`, text);
+      else if (!this.#played.has(code)) this.#skip({ file, line }, 'has no {{exec}}', text);
+    }
+  }
+
+  /** Runs a step's verify script. If it doesn't pass, the step's remaining blocks are tried as its solution. */
+  async #verifyStep(index: number, codes: readonly PageCode[], file: string, before: Result): Promise<Result> {
+    const blocks = codes.filter(({ maySolve }) => maySolve);
+    const playedCount = (): number => blocks.filter((code) => this.#played.has(code)).length;
+    const playedFirst = playedCount();
+    const first = playedFirst > 0 ? await this.#verifyPatiently(index) : before;
+    if (first.state === 'passed') return first;
+    this.#isIncomplete ||= blocks.some((code) => code.isOpen || this.#interactive.has(code));
+    for (const code of blocks) if (!this.#played.has(code)) await this.#playUnmarked(code, file, false);
+    return playedCount() > playedFirst ? this.#verifyPatiently(index) : first;
   }
 
   async #playPage(page: ScenarioPage, index: number): Promise<void> {
     const { session } = this;
     const file = page.files.text ?? this.#scenario.path;
-    const codes = codeIn(page.text, this.#scenario.editorFolder);
+    const codes = pageCode(page.text, this.#scenario.editorFolder);
     const wasIncomplete = this.#isIncomplete;
     await this.#setUp(page, index);
+    // A setup may break a claim for the learner to repair.
+    await this.#claims.look({ file, line: 1 }, true);
     const before = page.verify === undefined ? undefined : await session.verify(index);
-    for (const code of codes) await this.#playCode(code, file);
+    const needsSolution = before !== undefined && before.state !== 'passed' && !codes.some(changesLab);
+    for (const code of codes) {
+      await this.#playMarked(code, file);
+      const isSolution = needsSolution && code.maySolve;
+      const isPlayed = isSolution || (this.outcome.playsAll && code.marker !== 'skip');
+      if (isPlayed) await this.#playUnmarked(code, file, !isSolution);
+    }
     if (before) {
-      let hasCommands = codes.some(({ action }) => action.kind === 'run' || action.kind === 'edit');
-      let after = hasCommands ? await this.#verifyPatiently(index) : before;
-      if (after.state !== 'passed' && (await this.#playUnmarked(codes, file))) {
-        hasCommands = true;
-        after = await this.#verifyPatiently(index);
-      }
+      const after = await this.#verifyStep(index, codes, file, before);
+      const hasCommands = codes.some((code) => code.maySolve && this.#played.has(code));
       this.#judge(page, before, after, hasCommands, wasIncomplete);
     }
+    for (const code of codes) if (code.marker !== 'skip') this.#noteUnplayed(code, file);
     for (const { message, image } of await gapsInCluster(session.cluster, this.#seenEvents))
       this.#noteGap({ file, line: lineWith(page.text, image ?? '') }, message, '', false);
     const imitated = await this.imitations.started();
-    if (imitated) this.verdict.doubts.unshift({ file, line: lineWith(page.text, imitated.split(' ').at(-1)!), message: imitated });
+    if (imitated) this.#verdict.doubts.unshift({ file, line: lineWith(page.text, imitated.split(' ').at(-1)!), message: imitated });
   }
 
   async #verifyPatiently(index: number): Promise<Result> {
@@ -208,8 +290,8 @@ class ScenarioCheck {
     }
     this.#isIncomplete ||= !hasCommands;
     this.#add(this.#isIncomplete ? 'result' : 'warning', place, message, hasCommands ? after.output : '');
-    if (this.#isIncomplete) this.verdict.doubts.push({ ...place, message: `the solution of ${name} isn't only commands` });
-    else this.verdict.stops.push({ ...place, message, level: 'warning' });
+    if (this.#isIncomplete) this.#verdict.doubts.push({ ...place, message: `the solution of ${name} isn't only commands` });
+    else this.#verdict.stops.push({ ...place, message, level: 'warning' });
   }
 
   /** It runs last, so that the probes don't disturb the scenario, and find the programs that the scenario has installed. */
@@ -220,35 +302,5 @@ class ScenarioCheck {
         for (const gap of gapsInOutput(probe, stdout + stderr).filter((each) => /^(program|outside URL)/.test(each)))
           this.#noteGap({ file: page.files[kind]!, line }, gap, probe, kind !== 'verify' && gap.startsWith('outside URL'));
       }
-  }
-}
-
-/** Checks the scenario whose index.json is at `path`, and adds its verdict to the report. */
-export async function checkScenario(path: string, course: FolderCourse, report: Report, start: StartCluster): Promise<void> {
-  const { playable, broken, warnings } = course.foundScenarios;
-  const verdict = emptyVerdict(path);
-  const stop = (line: number, message: string): void => {
-    report.forFile(path).add({ level: 'warning', at: line, message });
-    verdict.stops.push({ line, message, level: 'warning' });
-  };
-  report.played.scenario++;
-  report.verdicts.push(verdict);
-  const scenario = playable.get(path);
-  if (!scenario) return stop(broken.get(path)!.line, broken.get(path)!.message);
-  for (const { line, message } of warnings.filter(({ file }) => file === path)) {
-    report.forFile(path).add({ level: 'warning', at: line, message });
-    verdict.remarks.push({ line, message });
-  }
-  let session: ScenarioSession | undefined;
-  try {
-    session = new ScenarioSession(scenario, await start('scenario', scenario.cluster, { leavesHomeEmpty: true }));
-    const imitations = new Imitations(session.cluster, course.images);
-    // What the cluster starts with isn't the scenario's doing.
-    await imitations.started();
-    await new ScenarioCheck(session, report, verdict, imitations).play();
-  } catch (error) {
-    stop(1, `the scenario can't be played to its end: ${shortened(errorMessage(error))}`);
-  } finally {
-    session?.close();
   }
 }

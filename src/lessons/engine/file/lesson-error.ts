@@ -35,6 +35,8 @@ export interface Problem {
   readonly file: string;
   readonly line: number;
   readonly message: string;
+  /** Set on a warning about something that the lab skips in a sound course too. It doesn't fail `tabernetes check --strict`. */
+  readonly neverFails?: boolean;
 }
 
 export const problemAt = ({ file, line }: Place, reason: string): Problem => ({ file, line, message: shortened(reason) });

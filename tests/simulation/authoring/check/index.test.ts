@@ -106,11 +106,47 @@ it('finds the mistakes of a task in each variant', async () => {
   `);
 });
 
+it("names the Run buttons of a lesson that it doesn't press", async () => {
+  const { exitCode, findings } = await check(
+    {
+      'a.md': [
+        '---\nid: a\ntitle: A\nminutes: 1\n---\n## One',
+        fence('checks', `made: { says: A, when: '${hasConfigMap('a')}' }`),
+        fence('solution', '- kubectl create cm a'),
+        `### Hint: How?${fence('sh', 'kubectl create cm a', 'kubectl get cm')}`,
+        `### Why${fence('sh', 'kubectl describe cm a')}`,
+      ].join(''),
+    },
+    '--strict',
+  );
+  expect(findings).toEqual(
+    ['kubectl get cm', 'kubectl describe cm a'].map(
+      (command) => `${command} ⇒ skipped: not confirmed, because check doesn't press this Run button: ${command}`,
+    ),
+  );
+  expect(exitCode).toBe(0);
+});
+
+it('quotes the error of a command in a pod', async () => {
+  const { verdicts } = await check({ 'a.md': sh('kubectl run a -i --rm --restart=Never --image=busybox -- nslookup nowhere') });
+  expect(verdicts).toEqual([expect.stringMatching(/^a.md: stopped at line 4: .*can't find nowhere.*NXDOMAIN$/)]);
+});
+
+it.each([
+  ['help.handbook.lead: Lisez', 0],
+  ['learn.step.of: Étape {0}', 0],
+  ['learn.step.of: Étape {0} sur {1}, {2}', 0],
+  ['learn.step.of: Étape {0} sur {total}', 1],
+])('fails --strict for the text %j only if it fits no release', async (text, exitCode) => {
+  const files = { 'course.yaml': 'cluster: { workers: 1 }\nlanguage: fr\ntexts: fr.yaml', 'fr.yaml': text, 'a.md': sh('true') };
+  expect(await check(files, '--strict')).toMatchObject({ exitCode, output: expect.stringContaining('fr.yaml:1: ') });
+});
+
 it.each([
   [{ 'a.md': 'No commands.' }, [], 2, 'nothing to check'],
   [{ 'a.md': sh('ls') }, ['b.md'], 2, 'no page, lesson or task at "b.md"'],
   [{ 'a.md': `---\nid: a\n## One${fence('checks', 'a: {}')}` }, [], 1, 'a.md:4: error: these checks are ignored'],
-  [{ 'course.yaml': 'language: fr\ntexts: fr.yaml', 'fr.yaml': 'a: b' }, [], 2, 'fr.yaml:1: warning: '],
+  [{ 'course.yaml': 'language: fr\ntexts: fr.yaml', 'fr.yaml': 'a: b' }, [], 2, 'fr.yaml:1: skipped: '],
   [{}, ['--fast'], 2, "Unknown option '--fast'"],
   [{ 'course.yaml': 'titel: A' }, [], 1, 'course.yaml:1: error: '],
 ])('refuses %j with the arguments %j', async (files, args, exitCode, message) => {

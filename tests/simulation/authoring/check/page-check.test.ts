@@ -66,13 +66,13 @@ it("never fails for a result that isn't confirmed, or for a step that the lab do
       "06.md: not confirmed: line 3: skipped, because it needs a value for {{% param cli %}}: {{% param cli %}} get pods",
       "07.md: not confirmed: line 4: the exit code is 0, but a part of the command fails: Error from server (NotFound): configmaps "gone" not found",
       "08.md: not confirmed: line 26: skipped, because it is named two.yaml, but line 34 applies only what is in k8s/",
-      "09.md: all commands ran (line 4: skipped, because it manages a cluster, and the lab has its own; line 11: skipped, because it is for macOS or Windows)",
-      "10.md: all commands ran (line 4: skipped, because it manages a cluster, and the lab has its own)",
+      "09.md: not confirmed: line 4: skipped, because it manages a cluster, and the lab has its own (line 11: skipped, because it is for macOS or Windows)",
+      "10.md: not confirmed: line 4: skipped, because it manages a cluster, and the lab has its own",
       "11.md: not confirmed: line 4: this block is marked "fails", but it succeeds (line 9: this block is marked "fails", but it succeeds)",
       "12.md: all commands ran",
     ]
   `);
-  expect(output).toContain('Results: 4 ran, 8 not confirmed, 0 stopped');
+  expect(output).toContain('Results: 2 ran, 10 not confirmed, 0 stopped');
   expect(exitCode).toBe(0);
 });
 

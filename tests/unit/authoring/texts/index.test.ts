@@ -45,7 +45,7 @@ test('all problems of a file are reported', () => {
     'live.fillIn': '{0, number}',
   });
   expect(errors.join('\n')).toMatch(/^.*"other".*\n.*closing brace$/);
-  expect(warnings.join('\n')).toMatch(/^.*no such key.*\n.*no placeholder \{2\}.*\{total\}.*\{1\} is missing.*\n.*only plain.*$/);
+  expect(warnings.join('\n')).toMatch(/^.*no such key.*\n.*no placeholder \{total\}.*\{2\}.*\{1\} is missing.*\n.*only plain.*$/);
   expect(texts).toEqual({});
 });
 
