@@ -1,6 +1,6 @@
 /** Tests a lesson's checks: they don't pass before the student acts, each solution passes them, and no trick (a wrong solution) does. */
 import { allSteps, stepAt, type Lesson } from '#lessons';
-import type { OnFinding } from '../finding.ts';
+import type { Finding, OnFinding } from '../finding.ts';
 import { blockLandmarks, checkLandmarks, located, stepLandmarks } from './landmarks.ts';
 import { hasPassed, closeLearner, solveStep, solveUntil, type Learner } from './learner.ts';
 
@@ -90,11 +90,24 @@ export class LessonTrials {
     return trials;
   }
 
-  async #playTrick(at: number, index: number, onFinding: OnFinding): Promise<void> {
+  /** Returns a learner at the start of a step, unless the step passes by itself. */
+  async #learnerAt(at: number, onFinding: OnFinding): Promise<Learner | undefined> {
     const kept = this.#learner;
-    const learner = kept && (await kept.cluster.settle(kept.session.reopen(at))) ? kept : await this.restart();
+    if (kept && (await kept.cluster.settle(kept.session.reopen(at)))) {
+      await solveUntil(kept, at);
+      const findings: Finding[] = [];
+      const isOpen = await staysOpen(kept, at, (finding) => findings.push(finding));
+      // A snapshot restarts the cluster's processes, which can hide a fault for a while. That isn't the lesson's mistake.
+      if (isOpen && findings.every(({ level }) => level !== 'error')) return kept;
+    }
+    const learner = await this.restart();
     await solveUntil(learner, at);
-    if (!(await staysOpen(learner, at, onFinding))) return;
+    return (await staysOpen(learner, at, onFinding)) ? learner : undefined;
+  }
+
+  async #playTrick(at: number, index: number, onFinding: OnFinding): Promise<void> {
+    const learner = await this.#learnerAt(at, onFinding);
+    if (!learner) return;
     const trick = stepAt(this.lesson, at)!.tricks[index]!;
     const block = [...stepLandmarks(this.lesson, at), ...blockLandmarks('trick', index)];
     await located(block, trick, learner.settle(learner.session.play(trick), 'the trick'));

@@ -9,7 +9,7 @@ import { located, stepLandmarks } from './landmarks.ts';
 import { hasPassed, solveStep, type Learner } from './learner.ts';
 import { playStep, reportDisturbed } from './lesson-trials.ts';
 
-/** The time limit for one command. */
+/** The time limit for one command, and for the cluster to recover after a solution. */
 const LIMIT_MS = 10 * 60_000;
 /** How long a watch command stays open. */
 const WATCH_MS = 3_000;
@@ -89,15 +89,26 @@ async function finish(learner: Learner, step: Step, at: number, onFinding: OnFin
   // Check whether the learner has to write something first: a step without commands may ask for code, which the step's button then tests.
   const needsOwnWork = commandsIn(step.text).length === 0 && (!step.act || (solution[0]?.do === 'run' && solution.at(-1)?.do === 'act'));
   if (step.checks.length === 0 || needsOwnWork) return solveStep(learner);
-  const passesAfter = async (plays: typeof solution): Promise<boolean> => {
+  const passesAfter = async (plays: typeof solution, limitMs: number): Promise<boolean> => {
     for (const play of plays) if (!hasPassed(learner, at)) await located(place, [], settle(session.play([play]), step.title));
-    return waitFor(cluster, PASS_MS, () => hasPassed(learner, at));
+    return waitFor(cluster, limitMs, () => hasPassed(learner, at));
   };
-  if (await passesAfter(solution.filter((play) => play.do !== 'act' && play.do !== 'run' && play.do !== 'request'))) return;
+  if (
+    await passesAfter(
+      solution.filter((play) => play.do !== 'act' && play.do !== 'run' && play.do !== 'request'),
+      PASS_MS,
+    )
+  )
+    return;
   const open = (): string => session.state.checks.flatMap(({ id, passed, value }) => (passed ? [] : `${id} (${value})`)).join(', ');
   onFinding({ level: 'note', at: place, message: `the Run buttons leave these checks to the student: ${open()}` });
   // Let the solution's commands fail, because the Run buttons may already have done part of the work.
-  if (!(await passesAfter(solution.map((play) => (play.do === 'run' ? { ...play, mayFail: true } : play)))))
+  if (
+    !(await passesAfter(
+      solution.map((play) => (play.do === 'run' ? { ...play, mayFail: true } : play)),
+      LIMIT_MS,
+    ))
+  )
     throw new Failure(place, `after the Run buttons, even the solution leaves checks open: ${open()}`);
 }
 
