@@ -8,7 +8,7 @@ import { createPreparedClusters } from '#lab/simulated';
 import { errorMessage } from '#stdlib';
 import { CourseError } from '../folder/course-error.ts';
 import { siteDownloadWarnings } from '../folder/mappings.ts';
-import { readCourse } from '../folder/read-course.ts';
+import { readCourse, type FolderCourse } from '../folder/read-course.ts';
 import { expandWildcards } from '../folder/wildcards.ts';
 import { clusterStarter } from './cluster.ts';
 import { CourseCheck } from './course-check.ts';
@@ -61,6 +61,13 @@ function readArguments(args: string[]): ReturnType<typeof parseArgs<{ options: t
   }
 }
 
+function reportWarnings(course: FolderCourse, report: Report): void {
+  const { warnings, notes } = course.foundScenarios;
+  for (const { file, line, message, neverFails } of [...course.warnings, ...warnings, ...siteDownloadWarnings(course)])
+    report.forFile(file).add({ level: neverFails ? 'skipped' : 'warning', at: line, message });
+  for (const { file, line, message } of notes) report.forFile(file).add({ level: 'skipped', at: line, message });
+}
+
 async function run(args: string[], { print = console.log, prepared = createPreparedClusters() }: Environment): Promise<number> {
   const { values, positionals } = readArguments(args);
   const [folder, ...names] = [...expandWildcards(positionals.slice(0, 1)), ...positionals.slice(1)];
@@ -73,13 +80,7 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   try {
     const course = await readCourse(folder, { files: values.files, tracked: values.tracked });
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
-    if (names.length === 0)
-      for (const { file, line, message, neverFails } of [
-        ...course.warnings,
-        ...course.foundScenarios.warnings,
-        ...siteDownloadWarnings(course),
-      ])
-        report.forFile(file).add({ level: neverFails ? 'skipped' : 'warning', at: line, message });
+    if (names.length === 0) reportWarnings(course, report);
     for (const file of selectFiles(course, names)) {
       await check.check(file);
       if (values.fresh) check.closeCluster();

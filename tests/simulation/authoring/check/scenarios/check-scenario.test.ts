@@ -76,6 +76,13 @@ test("alternatives, templates and tasks for the reader aren't confirmed, and nev
   expect(exitCode).toBe(0);
 });
 
+test('an entry that structure.json repeats is named, and fails nothing', async () => {
+  const files = { ...scenario('a', [exec('true')]), 'structure.json': '{"items": [{"path": "a"}, {"path": "./a"}]}' };
+  const { exitCode, output } = await check(files, '--strict');
+  expect(output).toContain('structure.json:1: skipped: "./a" is in the contents already');
+  expect(exitCode).toBe(0);
+});
+
 test('a warning that the optional commands have nothing to do with remains', async () => {
   const { exitCode, verdicts, output } = await check(scenario('a', [block('kubectl get nodes') + exec('kubectl delete cm a')]), '--strict');
   expect(verdicts).toEqual([expect.stringContaining('stopped at line 6 of a/1.md')]);
