@@ -3,13 +3,13 @@
  * (api/lab.ts) onto them. It has no Kubernetes logic of its own.
  */
 import { faultActions } from '#lab/faults';
+import { INTERNALS } from '#lab/internals-key';
 import { assertValidSpec, completeSpec, withSupportedValues, type ClusterSpec, type MachineRole } from '#spec';
 import { survives, type TopologyFacts } from '#facts';
 import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
 import { ASYNC_DISPOSE } from './api/dispose.ts';
 import { emittingChange } from './api/events.ts';
 import { createFiles } from './api/files.ts';
-import { INTERNALS } from './api/internals.ts';
 import type { LabOptions } from './api/lab-options.ts';
 import type { Lab } from './api/lab.ts';
 import { Clusters } from './clusters/clusters.ts';

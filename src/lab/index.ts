@@ -4,7 +4,7 @@
  */
 export type { decisions, etcdInside, load, management, nodeInside, page as pageRequests } from '#contracts';
 export { createLab } from './create-lab.ts';
-export { catchUpClock, internalsOf } from './api/internals.ts';
+export { catchUpClock, internalsOf, type KeptTimeline, type LabInternals } from './api/internals.ts';
 export { homeFilesIn, type HomeFile } from './storage/home-files.ts';
 export type { Classroom, LessonOptions } from './api/classroom.ts';
 export type { Downloads, MissingFile, RequestFile } from './api/downloads.ts';

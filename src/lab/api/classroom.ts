@@ -2,9 +2,10 @@
  * Wraps a lab so that it can run lessons. The page, the bridge and scripts keep one `Lab` object, which forwards to the active cluster.
  * That is the learner's own cluster, unless a lesson is open: then it's the lesson's cluster, and the learner's cluster is paused.
  */
+import { INTERNALS } from '#lab/internals-key';
 import { ASYNC_DISPOSE } from './dispose.ts';
 import { createEvents } from './events.ts';
-import { INTERNALS, internalsOf } from './internals.ts';
+import { internalsOf } from './internals.ts';
 import type { Lab, LabEvents } from './lab.ts';
 import type { LessonEvent, Lessons } from './lessons.ts';
 import type { Tasks } from './tasks.ts';

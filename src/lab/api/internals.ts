@@ -1,4 +1,5 @@
 /** The operations of a lab that aren't public. The page and the lessons use them. */
+import { INTERNALS } from '#lab/internals-key';
 import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';
 import type { HomeFile } from '../storage/home-files.ts';
 import type { Lab } from './lab.ts';
@@ -38,12 +39,6 @@ export interface LabInternals {
   wake(onBegun: () => void): Promise<void>;
   takeOverClients(previous: LabInternals): void;
 }
-
-/**
- * The key under which a lab holds its internals. It's a registered symbol, because the lab may come from another frame's copy of this
- * module.
- */
-export const INTERNALS = Symbol.for('tabernetes.internals');
 
 /** Returns the internals of a lab from `createLab`. While a lesson is open, they're those of the lesson's cluster. */
 export const internalsOf = (lab: Lab): LabInternals => Reflect.get(lab, INTERNALS) as LabInternals;

@@ -4,7 +4,7 @@ import type { ComponentInfo, MachineInfo } from '#lab';
 import { changedParts, componentOf, withRunningRole } from '#diagnoses';
 import { happenings, type Fact } from '../../model/happenings.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
-import { SinceTimes } from './since-times.ts';
+import { SinceTimes } from '../../model/since-times.ts';
 
 /** Serializes a machine without its etcd member's indexes and revision, which change with every write. */
 const outlineOf = (machine: MachineInfo): string =>

@@ -1,10 +1,10 @@
 /** Hands the timeline's marks and the machines' "Since" to the lab, which stores them with the cluster, and gets them back after a reload. */
-import type { Lab } from '#lab';
-import { internalsOf, type KeptTimeline, type LabInternals } from '#lab/internals';
+import type { KeptTimeline, Lab, LabInternals } from '#lab';
+import { INTERNALS } from '#lab/internals-key';
 import { happeningTexts } from '#texts/en/happenings.ts';
 import type { Mark, Recording } from '../undo/recording.svelte.ts';
 import type { MachineList } from './machine-list.svelte.ts';
-import type { StateSince } from './since-times.ts';
+import type { StateSince } from '../../model/since-times.ts';
 
 interface Notes {
   readonly marks: readonly Mark[];
@@ -28,7 +28,7 @@ export class TimelineNotes {
 
   /** Shows the notes of the lab's current cluster, and writes to that cluster from now on. */
   follow(lab: Lab): void {
-    const timeline = (internalsOf(lab) as LabInternals | undefined)?.timeline;
+    const timeline = (Reflect.get(lab, INTERNALS) as LabInternals | undefined)?.timeline;
     const notes = timeline?.notes as Notes | undefined;
     this.recording.earlier = notes?.marks.filter(isKnown) ?? [];
     this.machineList.times.continueFrom(notes?.since ?? []);

@@ -8,7 +8,7 @@ import type { NodeObject, PodObject } from '#diagnoses';
 import type { Fact, Happening } from '../../model/happenings.ts';
 import type { LeaseObject } from '../../model/leases.ts';
 import { losesQuorum } from '../../model/quorum-losses.ts';
-import type { StateSince } from '../lab/since-times.ts';
+import type { StateSince } from '../../model/since-times.ts';
 
 /** The number of moments to keep. The oldest is evicted first. */
 export const MOMENTS_MAX = 50;

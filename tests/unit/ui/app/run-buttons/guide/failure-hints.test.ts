@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { INTERNALS } from '../../../../../../src/lab/api/internals.ts';
+import { INTERNALS } from '#lab/internals-key';
 import { hintFor } from '../../../../../../src/ui/app/run-buttons/guide/failure-hints.ts';
 import type { Views } from '../../../../../../src/ui/state/context.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SinceTimes } from '../../../../../src/ui/state/lab/since-times.ts';
+import { SinceTimes } from '../../../../src/ui/model/since-times.ts';
 
 function resumed() {
   const times = new SinceTimes();
