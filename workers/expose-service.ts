@@ -20,6 +20,6 @@ export function exposeService(create: () => { close(): void }): void {
     Comlink.expose(service, port);
   });
   // Tell the page that this worker has loaded (see src/lab/browser/site-workers.ts). The lists are empty, because a service is a single
-  // file.
+  // file, or has a loader that sends its own.
   postMessage({ earlyFiles: [], lazyFiles: [] });
 }

@@ -56,7 +56,7 @@ export type {
   TerminalTab,
 } from './api/lab.ts';
 export { quorumOf } from '#facts';
-export type { LabOptions, PreparedClusterCache, PreparedClusters } from './api/lab-options.ts';
+export type { LabCourse, LabOptions, PreparedClusterCache, PreparedClusters } from './api/lab-options.ts';
 export type { ClusterSnapshot, SnapshotInfo } from './storage/cluster-snapshot.ts';
 export { decodeSnapshot, encodeSnapshot } from './snapshots/encoding.ts';
 export { shapeKey } from './snapshots/shape-key.ts';

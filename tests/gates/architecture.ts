@@ -133,7 +133,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/browser': ['spec', 'lab/drill', 'lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],
   main: ['start', 'ui'],
   start: ['spec', 'lab', 'lessons', 'lab/browser', 'embedding', 'ui', 'lab/bridge', 'host/browser'],
-  workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader'],
+  workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader', 'lab/browser', 'lab/drill', 'lab/simulated'],
   authoring: [
     'spec',
     'code-blocks',
@@ -161,7 +161,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Of the modules that one may import, those whose code it must not load. It imports them with `import type`. */
-export const typeImports: Readonly<Record<string, readonly string[]>> = { ui: ['api'], diagnoses: ['api'] };
+export const typeImports: Readonly<Record<string, readonly string[]>> = { ui: ['api'], diagnoses: ['api'], workers: ['lab/browser'] };
 
 /** Each layer of `src/ui` may import only those before it. */
 export const uiLayers: readonly string[] = ['components', 'model', 'state', 'features', 'app', 'index.ts'];

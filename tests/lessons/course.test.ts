@@ -5,7 +5,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { LabEvents } from '#lab';
 import { expect, test } from 'vitest';
-import { visit } from './visit.ts';
+import { visit, type Visit } from './visit.ts';
 import { FakeDevice } from './fake-device.ts';
 
 const id = 'who-is-who';
@@ -77,21 +77,34 @@ test('a lesson that is closed while its cluster boots keeps nobody waiting', asy
   expect(own.rate).toBe(1);
 });
 
-test('the next lesson is set up and paused while the learner reads, and opens on that cluster', async () => {
-  const { lab, settle, read, sites, running } = await visit({});
+async function finish({ lab, settle, course }: Visit, opened: string): Promise<void> {
+  await settle(lab.lessons.open(opened, 1));
+  const { session } = course().present!;
+  while (session.state.phase !== 'finished') await settle(session.solve());
+}
+
+test('the next lesson is set up and paused only after the last step, and opens on that cluster', async () => {
+  const tab = await visit({});
+  const { lab, settle, read, advance, sites, running } = tab;
   await settle(lab.lessons.open('kill-the-etcd-leader'));
-  await read(1_000, () => sites[1]?.lab.time.rate === 0);
+  await read(1_000, () => true);
+  await advance(5_000);
+  expect(sites).toHaveLength(1);
+  await finish(tab, 'kill-the-etcd-leader');
+  await read(1_000, () => running.size === 2 && sites.at(-1)!.lab.time.rate === 0);
+  const prepared = sites.at(-1);
   expect((await settle(lab.run('kubectl get deployments -o name'))).stdout).toBe('');
   await settle(lab.lessons.open('lose-quorum'));
-  expect([...running]).toEqual([sites[1]]);
+  expect([...running]).toEqual([prepared]);
   expect(lab.time.rate).toBe(1);
   expect((await settle(lab.run('kubectl get deployments -o name'))).stdout).toBe('deployment.apps/web\n');
 });
 
-test('a prepared lesson is let go when another one opens, after half an hour, and with its lesson or its lab', async () => {
-  const { lab, settle, read, sites, running } = await visit({});
+test('a prepared lesson is let go when another one opens, after half an hour, on a restart, and with its lesson or its lab', async () => {
+  const tab = await visit({});
+  const { lab, settle, read, sites, running } = tab;
   const openAndRead = async (opened: string): Promise<void> => {
-    await settle(lab.lessons.open(opened));
+    await finish(tab, opened);
     await read(1_000, () => running.size === 2);
   };
   await openAndRead(id);
@@ -99,6 +112,9 @@ test('a prepared lesson is let go when another one opens, after half an hour, an
   expect([...running]).toEqual(sites.slice(2));
   await read(30 * 60_000, () => true);
   expect([...running]).toEqual([sites[2]]);
+  await openAndRead(id);
+  await settle(lab.lessons.reset());
+  expect(running.size).toBe(1);
   await openAndRead(id);
   await lab.lessons.close();
   expect(running.size).toBe(0);
@@ -109,8 +125,9 @@ test('a prepared lesson is let go when another one opens, after half an hour, an
 });
 
 test("a device with little memory only downloads the next lesson's cluster", async () => {
-  const { lab, settle, read, sites, downloaded } = await visit({}, undefined, false);
-  await settle(lab.lessons.open(id));
+  const tab = await visit({}, undefined, false);
+  const { read, sites, downloaded } = tab;
+  await finish(tab, id);
   await read(1_000, () => downloaded.length > 0);
   expect([downloaded, sites.length]).toMatchObject([[{ controlPlanes: 1, workers: 1 }], 1]);
 });

@@ -1,5 +1,5 @@
 /** Keeps track of a page's workers, across the learner's own cluster, a lesson's, and those in a comparison. */
-import type { StartWorker } from './start-worker.ts';
+import { isService, type StartWorker } from './start-worker.ts';
 
 /** Wraps `start` so that it throws if `maxMachines` machines are already running, and so that the workers end when the page is left. */
 export function countedWorkers(start: StartWorker, maxMachines: number): StartWorker {
@@ -10,7 +10,7 @@ export function countedWorkers(start: StartWorker, maxMachines: number): StartWo
     if (persisted) for (const worker of [...machines, ...services]) worker.terminate();
   });
   return (entry, name) => {
-    const running = entry === 'clock' || entry === 'memory-disks' ? services : machines;
+    const running = isService(entry) ? services : machines;
     if (running === machines && machines.size >= maxMachines)
       throw new RangeError(`one tab can run ${maxMachines} machines across all its clusters; power some off first`);
     const worker = start(entry, name);

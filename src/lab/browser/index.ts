@@ -9,3 +9,4 @@ export { pageWorkers, type PageWorkers } from './page-workers.ts';
 
 /** Lazily loads the browser services that lessons need. */
 export const lessonParts = () => import('./lesson-labs.ts');
+export type { DrillService } from './drill-in-worker.ts';

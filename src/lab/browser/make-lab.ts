@@ -52,32 +52,25 @@ export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<strin
   return downloadPicture(addresses, spec);
 }
 
-/** Runs a drill on in-memory copies that pass their workers on to each other. They have no `requestFile`, so they never prompt. */
-async function drillOnWorkers(
-  { workers: shared, course }: Pick<MakeLabOptions, 'workers' | 'course'>,
+/** The URLs of the data files that machines download on first use. */
+const assetAddresses = (): Record<string, string> => ({
+  // scripts/api-descriptions.mjs writes this file.
+  explain: new URL('../../../node_modules/.cache/tabernetes/descriptions.json', import.meta.url).href,
+  'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
+  'ingress-nginx': new URL('../../addons/ingress/manifest.yaml', import.meta.url).href,
+  'metrics-server': new URL('../../addons/metrics-server/manifest.yaml', import.meta.url).href,
+});
+
+async function drill(
+  { workers, course }: Pick<MakeLabOptions, 'workers' | 'course'>,
   ...[take, options]: Parameters<NonNullable<LabOptions['drill']>>
 ): ReturnType<Lab['drill']> {
-  const [original, { runDrill }, pool] = await Promise.all([
+  const [original, { drillInWorker }, pool] = await Promise.all([
     take(),
-    import('#lab/drill'),
-    shared?.() ?? import('#host/browser').then(({ WorkerPool }) => new WorkerPool(startWorker)),
+    import('./drill-in-worker.ts'),
+    workers?.() ?? import('#host/browser').then(({ WorkerPool }) => new WorkerPool(startWorker)),
   ]);
-  const openCopy = async (from: typeof original) => ({
-    lab: await makeLab({
-      spec: {},
-      from,
-      course,
-      cluster: 'drill',
-      storage: 'memory',
-      // A boot has to finish, which it doesn't in a paused lab.
-      rate: from.bootWallMs === undefined ? 0 : 1,
-      workers: () => Promise.resolve(pool),
-      realWallMs: () => from.state.lastWallMs,
-    }),
-    settle: <T>(promise: Promise<T>) => promise,
-  });
-  // The page's pool ends unused workers by itself, a moment later.
-  return runDrill(original, openCopy, options).finally(() => shared ?? pool.clear());
+  return drillInWorker(pool, { assets: assetAddresses(), course }, original, options);
 }
 
 export async function makeLab(made: MakeLabOptions): Promise<Lab> {
@@ -91,15 +84,9 @@ export async function makeLab(made: MakeLabOptions): Promise<Lab> {
     store,
     prepared: addresses && preparedClustersAt(addresses),
     version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
-    assets: {
-      // scripts/api-descriptions.mjs writes this file.
-      explain: new URL('../../../node_modules/.cache/tabernetes/descriptions.json', import.meta.url).href,
-      'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
-      'ingress-nginx': new URL('../../addons/ingress/manifest.yaml', import.meta.url).href,
-      'metrics-server': new URL('../../addons/metrics-server/manifest.yaml', import.meta.url).href,
-    },
+    assets: assetAddresses(),
     headStartMs: HEAD_START_MS,
-    drill: (take, drillOptions) => drillOnWorkers(made, take, drillOptions),
+    drill: (take, drillOptions) => drill(made, take, drillOptions),
     fetchThrough: labFetch,
     file: labFile,
   });

@@ -8,7 +8,7 @@ import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { createCodeCache } from './code-cache.ts';
 import { STAGGERED_CORES_MAX, staggeredStarts } from './staggered-starts.ts';
-import type { StartWorker } from './start-worker.ts';
+import { isService, type StartWorker } from './start-worker.ts';
 
 /** The timeout of each attempt to start a worker, counted from when its files have been downloaded. */
 const START_LIMITS_MS = [10_000, 20_000, 40_000] as const;
@@ -131,6 +131,7 @@ export function siteWorkers(idle: Promise<void>, needsCopies: Promise<void>): St
     'load-balancer': new URL('../../../workers/load-balancer.ts', import.meta.url),
     workstation: new URL('../../../workers/workstation.ts', import.meta.url),
     'memory-disks': new URL('../../../workers/memory-disks.ts', import.meta.url),
+    drill: new URL('../../../workers/drill.ts', import.meta.url),
     clock: new URL('../../../workers/clock.ts', import.meta.url),
   };
   const isSandboxed = window.origin === 'null';
@@ -148,7 +149,7 @@ export function siteWorkers(idle: Promise<void>, needsCopies: Promise<void>): St
   return (entry, name) => {
     const url = entries[entry].href;
     const start = () => (isSandboxed ? fromBlob(url, name) : new Worker(url, { type: 'module', name }));
-    const sharesCode = takesTurns && entry !== 'clock' && entry !== 'memory-disks';
+    const sharesCode = takesTurns && !isService(entry);
     const worker = (
       sharesCode ? inTurn((mayLoad) => new SiteWorker(url, () => mayLoad.then(start), copyOf)) : new SiteWorker(url, start, copyOf)
     ) as Worker;

@@ -1,8 +1,10 @@
-/** Starts the workers that machines, disks and the clock run in, for the package and the dev server. */
+/** Starts the workers that machines, disks, the clock and drills run in, for the package and the dev server. */
 import type { WorkerEntry } from '#host/browser';
 
 /** Starts a worker. `name` labels it in the browser's developer tools. */
 export type StartWorker = (entry: WorkerEntry, name: string) => Worker;
+
+export const isService = (entry: WorkerEntry): boolean => entry === 'clock' || entry === 'memory-disks' || entry === 'drill';
 
 /** Starts the worker for an entry. Each `new Worker(new URL(…))` is spelled out, because the bundler detects workers by that pattern. */
 export function startWorker(entry: WorkerEntry, name: string): Worker {
@@ -17,6 +19,8 @@ export function startWorker(entry: WorkerEntry, name: string): Worker {
       return new Worker(new URL('../../../workers/workstation.ts', import.meta.url), { type: 'module', name });
     case 'memory-disks':
       return new Worker(new URL('../../../workers/memory-disks.ts', import.meta.url), { type: 'module', name });
+    case 'drill':
+      return new Worker(new URL('../../../workers/drill.ts', import.meta.url), { type: 'module', name });
     case 'clock':
       return new Worker(new URL('../../../workers/clock.ts', import.meta.url), { type: 'module', name });
   }

@@ -1,4 +1,4 @@
-/** A paused copy of a cluster. Its time passes only when the drill steps it, as fast as the CPU allows. */
+/** A copy of a cluster, on the simulator. Its time passes only when the drill steps it, as fast as the CPU allows. */
 import { internalsOf, type ClusterSnapshot, type Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { KIND_PATHS, type Kind, type KubeObject, type PodObject } from '#diagnoses';
@@ -6,7 +6,7 @@ import { WatchedList, type ListSource } from './watched-list.ts';
 
 export interface OpenedCopy {
   readonly lab: Lab;
-  /** Waits for one of the lab's own operations, such as a resume. A simulation has to run meanwhile. */
+  /** Runs the copy's simulation until one of the lab's own operations has ended, such as a resume. */
   settle<T>(promise: Promise<T>, limitMs: number): Promise<T>;
 }
 
@@ -31,7 +31,7 @@ export class Copy implements ListSource {
     this.lab = opened.lab;
   }
 
-  /** Opens a copy, runs `work` on it, and closes it. The next copy can take over its workers. */
+  /** Opens a copy, runs `work` on it, and closes it. */
   static async use<T>(open: OpenCopy, from: ClusterSnapshot, signal: AbortSignal | undefined, work: (copy: Copy) => Promise<T>) {
     signal?.throwIfAborted();
     const copy = new Copy(await open(from), signal);

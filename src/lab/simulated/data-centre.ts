@@ -1,4 +1,4 @@
-/** A data center backed by the simulation. It runs whole clusters in one Node thread, with a virtual clock and a seed. */
+/** A data center backed by the simulation. It runs whole clusters in one thread, with a virtual clock and a seed. */
 import { distributionOf, startClusterMachine, startWorkstation, takeBatch } from '#cluster';
 import type { management } from '#contracts';
 import { type Simulation, diskImageOf } from '#host/simulated';

@@ -14,6 +14,7 @@ import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
 import { ignoreFailure } from '#stdlib';
+import { openCopy, withTimeHeld } from './copies.ts';
 import { simulatedDataCentre } from './data-centre.ts';
 import { createNodeTurns } from './node-turns.ts';
 import { SimulatedTime } from './simulated-time.ts';
@@ -75,10 +76,6 @@ export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestF
   readonly clock?: Pick<LabOptions, 'realWallMs' | 'headStartMs'> | undefined;
 }
 
-/** Opens a copy of a cluster for a drill, in a simulation of its own. */
-const openCopy = (seed: string, from: ClusterSnapshot, course: SimulatedStart['course']): Promise<SimulatedLab> =>
-  simulatedLab(seed, {}, undefined, { from, course, wallMs: from.state.lastWallMs });
-
 /** Creates a lab with its own simulation. The cluster boots only while the simulation runs, so call `settle(lab.ready)` next. */
 export async function simulatedLab(
   seed: string,
@@ -106,10 +103,11 @@ export async function simulatedLab(
     resume,
     downloads: downloads && ((url) => simulation.outsideTime(async () => await downloads(url))),
     requestFile,
-    course: course && { ...course, read: (part) => simulation.outsideTime(async () => await course.read(part)) },
+    course: withTimeHeld(simulation, course),
     async drill(take, options) {
       const copied = await simulation.settle(take(), SNAPSHOT_LIMIT_MS, 'the snapshot for a drill');
-      const running = import('#lab/drill').then(({ runDrill }) => runDrill(copied, (start) => openCopy(seed, start, course), options));
+      const open = (start: ClusterSnapshot) => openCopy(start, { seed, turn: createNodeTurns(), asset, course });
+      const running = import('#lab/drill').then(({ runDrill, Trials }) => runDrill(copied, new Trials(open, options.signal), options));
       return holdingTime(simulation, running);
     },
     fetchThrough: labFetch,

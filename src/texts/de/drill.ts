@@ -32,7 +32,7 @@ export const drill: Catalogue['drill'] = {
     unhealthy: 'Kein Single Point of Failure gefunden, aber etwas war schon vor dem Test gestört',
   },
   lead: {
-    idle: 'Der Test schaltet jede Maschine aus, leert jeden Worker-Node einzeln und dann alle nacheinander, jedes Mal in einer frischen Kopie. Er dauert ein paar Minuten und ändert deinen Cluster nie.',
+    idle: 'Der Test schaltet jede Maschine aus, leert jeden Worker-Node einzeln und dann alle nacheinander, jedes Mal in einer frischen Kopie. Er ändert deinen Cluster nie.',
     preparing: 'Der Cluster wird kopiert, und die Kopie läuft an …',
     progress: (number, total, trial, labTime) =>
       `Versuch ${number} von ${total}: ${trial}. Lab-Zeit: ${labTime}. Du kannst währenddessen weiterarbeiten.`,

@@ -32,7 +32,7 @@ export const english = {
     unhealthy: 'No single point of failure found, but something was failing before the test',
   },
   lead: {
-    idle: 'The test powers off each machine, drains each worker node, and then drains them in turn, each time on a fresh copy. It takes a few minutes, and never changes your cluster.',
+    idle: 'The test powers off each machine, drains each worker node, and then drains them in turn, each time on a fresh copy. It never changes your cluster.',
     preparing: 'Copying the cluster, and waiting for the copy to settle…',
     progress: (number: number, total: number, trial: string, labTime: string) =>
       `Trial ${number} of ${total}: ${trial}. Lab time: ${labTime}. You can keep working meanwhile.`,

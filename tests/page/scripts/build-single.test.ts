@@ -49,6 +49,8 @@ async function study(tab: Tab): Promise<void> {
   await textOf('.notices').toBe('');
   expect(await sh('kubectl apply -f https://files.example.org/web.yaml')).toContain('no way to the Internet in this build');
   await textOf('.work-notices').toContain('Hochladen oder einfügen');
+  const drill = `lab.drill({ roles: ['control-plane'], limitSeconds: 10 }).then(({ trials }) => trials[0].changes.outcome)`;
+  expect(await tab.evaluate(drill)).toBe('down');
   await tab.reload();
   expect(await sh('kubectl get configmap -o name | grep -E "/(kept)+$"')).toBe('configmap/kept\n');
   await tab.evaluate(`location.hash = '#dashboard/configmaps/default/kept'`);

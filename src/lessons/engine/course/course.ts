@@ -54,6 +54,8 @@ export class Course implements Lessons {
   readonly #builtIn = recentLessons();
   #language: string;
   #present: OpenLesson | undefined;
+  /** Whether the standby has been asked for the lesson after the open one. */
+  #isNextRequested = false;
   /** Counts the calls that open or close a lesson, so that a call can detect that a later one has superseded it. */
   #requests = 0;
   #opening: Promise<unknown> = Promise.resolve();
@@ -343,7 +345,6 @@ export class Course implements Lessons {
     await Promise.race([begun, this.#left]);
     attempt.start();
     if (from.step === steps.length) await Promise.race([session.beginYourTurn(), this.#left]);
-    if (session === this.#present?.session && !isOwnLesson(id)) this.#standby?.prepare(() => this.#attemptAfter(id));
   }
 
   /** Restores the open lesson to an earlier step from that step's snapshot. Resolves to false if a new cluster is needed instead. */
@@ -364,6 +365,15 @@ export class Course implements Lessons {
     return true;
   }
 
+  /** A second cluster takes much memory, so it exists only after the last step has passed, while the learner reads the summary. */
+  #prepareNextAtEnd({ lesson, session }: OpenLesson): void {
+    const isWanted = session.state.phase === 'finished' && !isOwnLesson(lesson.id);
+    if (isWanted === this.#isNextRequested) return;
+    this.#isNextRequested = isWanted;
+    if (isWanted) this.#standby?.prepare(() => this.#attemptAfter(lesson.id));
+    else this.#standby?.drop();
+  }
+
   async #attemptAfter(id: string): Promise<Attempt | undefined> {
     const next = lessonAfter(await this.heads(), id, (each) => this.progress.all.lessons.get(each)?.isDone === true);
     return next && this.#openings.replay(next.id);
@@ -374,6 +384,7 @@ export class Course implements Lessons {
     if (this.#present) this.attempts.end();
     this.#present?.session.close();
     this.#present = undefined;
+    this.#isNextRequested = false;
     this.#onLeft?.();
   }
 
@@ -392,6 +403,7 @@ export class Course implements Lessons {
   #onSessionChange(session: LessonSession, check: string | undefined): void {
     if (session !== this.#present?.session) return;
     this.#reporter.report(this.#present, check);
+    this.#prepareNextAtEnd(this.#present);
     this.#changed();
   }
 

@@ -1,17 +1,14 @@
 /**
- * Prepares the next lesson while the learner reads. If memory and the machine limit allow, it starts that lesson's cluster, runs the setup
- * and pauses it. Otherwise it only downloads the cluster's files. Errors aren't reported here, because opening the lesson then starts a
- * new cluster and reports its errors.
+ * Prepares the next lesson while the learner reads the end of this one. If memory and the machine limit allow, it starts that lesson's
+ * cluster, runs the setup and pauses it. Otherwise it only downloads the cluster's files. Errors aren't reported here, because opening
+ * the lesson then starts a new cluster and reports its errors.
  */
 import type { Classroom, Lab } from '#lab';
 import { completeSpec, MAX_MACHINES, planMachines, type ClusterSpec } from '#spec';
 import type { Lesson } from '../file/lesson.ts';
 import type { LessonSession } from '../session.ts';
 
-/**
- * The delay before preparing, so that the lesson that just opened isn't slowed down. It's short enough to reuse the previous lesson's
- * workers.
- */
+/** The delay before preparing, so that the step that has just passed is drawn and saved first. */
 const BEGIN_AFTER_MS = 1_000;
 /**
  * How long an unused prepared cluster is kept. The limit frees memory, and ensures that the cluster's one-hour tokens are still valid when

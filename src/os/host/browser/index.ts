@@ -18,3 +18,5 @@ export { paceTelemetry } from './telemetry-pace.ts';
 export { valueStore } from './value-store.ts';
 export { WorkerPool, type WorkerEntry } from './worker-pool.ts';
 export { collectAfterResume } from './forced-gc.ts';
+export { connectService, keepErrorFields } from './service-calls.ts';
+export { createOrderedTurns } from './turns.ts';

@@ -75,3 +75,17 @@ export function createTurns(loop?: number): BrowserTurns {
     isInMessage: () => listenersLeft > 0,
   };
 }
+
+/** Returns the turns of a simulation: callbacks run strictly in order, each after the microtasks of the one before it. */
+export function createOrderedTurns(loop: number | undefined): Turn {
+  const { settled } = createTurns(loop);
+  const waiting: (() => void)[] = [];
+  const runNext = (): void => {
+    const callback = waiting.shift()!;
+    if (waiting.length > 0) settled(runNext);
+    callback();
+  };
+  return (callback) => {
+    if (waiting.push(callback) === 1) settled(runNext);
+  };
+}

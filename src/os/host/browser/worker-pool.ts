@@ -8,7 +8,7 @@ import { isWorkerMissing, withinDeadline } from './management-calls.ts';
 /** The entry scripts for machines. Each role has its own, except that an etcd host uses `control-plane-host`. */
 export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer' | 'workstation';
 /** The entry scripts for shared services. Each runs in one worker, which serves all labs on the page. */
-export type ServiceEntry = 'clock' | 'memory-disks';
+export type ServiceEntry = 'clock' | 'memory-disks' | 'drill';
 export type WorkerEntry = MachineEntry | ServiceEntry;
 
 /** How long a worker may take to reset. A slower one may be stuck, and is replaced. */

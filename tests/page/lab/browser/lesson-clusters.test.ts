@@ -104,9 +104,12 @@ describe("a lesson's cluster", () => {
   });
 
   test('is ready before its lesson opens, and can be undone', STORY, async () => {
-    await step("is prepared while the learner reads the lesson before it, and opens at the device's time", async () => {
+    await step("is prepared while the learner reads the end of the lesson before it, and opens at the device's time", async () => {
       await visit(8, '?lesson=kill-the-etcd-leader');
-      await open.page.evaluate(() => lab.lessons.state().then(() => (probe.pauses = 0)));
+      await open.page.evaluate(async () => {
+        while (!(await lab.lessons.state()).done) await lab.lessons.solve();
+        probe.pauses = 0;
+      });
       // Above real speed, time waits for a busy computer, which would otherwise cause an election by itself.
       await open.page.evaluate(() => lab.time.setRate(2));
       const term = async () => (await open.machine('control-plane-1')).components.find(({ name }) => name === 'etcd')?.raft?.term;

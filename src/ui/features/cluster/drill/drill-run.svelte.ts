@@ -111,7 +111,7 @@ export async function startDrill(views: Pick<Views, 'lab' | 'learning'>, actions
   followed.add(lab);
   const drill = drillOf(views);
   await drill.run(lab, actions);
-  // A test takes minutes, so the learner may be in another view by now.
+  // The learner may have gone to another view during the test.
   if (drill.phase === 'finished') announce(withoutMarkup(drillHeadline(drill)));
 }
 
