@@ -1,6 +1,6 @@
 /** Calls a service's worker so that every call settles, even if the worker fails or is ended, and errors keep their fields. */
 import * as Comlink from 'comlink';
-import { createOpenCalls, withCallbacks, workerFailure } from './management-calls.ts';
+import { createOpenCalls, LabCallbacks, withCallbacks, workerFailure } from './management-calls.ts';
 import { createLoop } from './ports.ts';
 import type { ServiceEntry, WorkerPool } from './worker-pool.ts';
 
@@ -16,6 +16,7 @@ export function connectService<Service extends object>(pool: WorkerPool, entry: 
   const endpoint = pool.connect(entry);
   const { thread } = endpoint;
   const calls = createOpenCalls();
+  const callbacks = new LabCallbacks();
   let ended: { readonly reason: unknown } | undefined;
   const throwIfEnded = (): void => {
     if (ended) throw ended.reason;
@@ -23,6 +24,7 @@ export function connectService<Service extends object>(pool: WorkerPool, entry: 
   function end(reason: unknown): void {
     ended ??= { reason };
     calls.fail(ended.reason as Error);
+    callbacks.release();
     thread.removeEventListener('message', onMessage);
     endpoint.terminate();
   }
@@ -32,7 +34,8 @@ export function connectService<Service extends object>(pool: WorkerPool, entry: 
   }
   thread.addEventListener('message', onMessage);
   endpoint.addEventListener('error', (event) => end(new Error(workerFailure(event as ErrorEvent, entry))));
-  return { remote: withCallbacks<Service>(Comlink.wrap(endpoint), thread, calls, throwIfEnded), loop: createLoop(thread), end };
+  const remote = withCallbacks<Service>(Comlink.wrap(endpoint), thread, calls, callbacks, throwIfEnded);
+  return { remote, loop: createLoop(thread), end };
 }
 
 /** Makes this worker's errors reach the page with all their fields, such as `code`. Comlink sends only the name, message and stack. */
