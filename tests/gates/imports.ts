@@ -116,11 +116,14 @@ export function importProblems(file: SourceFile, aliases: readonly string[]): st
   });
 }
 
-/** The imports that lead to a higher layer, whatever the table of modules allows. A worker has the layer of `src/cluster`. */
+/** A worker has the layer of `src/cluster`, except the drill's, which runs whole labs. */
+const layerOfWorker = (path: string): string => (path === 'workers/drill.ts' ? 'lab' : 'cluster');
+
+/** The imports that lead to a higher layer, whatever the table of modules allows. */
 export function upwardImports(file: SourceFile, aliases: Readonly<Record<string, unknown>>): string[] {
   const [top, own = ''] = file.path.split('/');
   if (top === 'src' && !layers.includes(own)) return [`${file.path}: src/${own} is in no layer`];
-  const ceiling = top === 'src' ? own : 'cluster';
+  const ceiling = top === 'src' ? own : layerOfWorker(file.path);
   return importsOf(file).flatMap(({ specifier, node }) => {
     const layer = targetOf(file.path, specifier, aliases)?.match(/^src\/([^/]+)/)?.[1] ?? ceiling;
     return layers.indexOf(layer) > layers.indexOf(ceiling) ? [`${at(file, node)}: src/${layer} is a higher layer than src/${ceiling}`] : [];

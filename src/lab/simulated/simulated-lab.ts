@@ -13,8 +13,8 @@ import {
 import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
+import { openCopy, withTimeHeld } from '#lab/simulated/copies';
 import { ignoreFailure } from '#stdlib';
-import { openCopy, withTimeHeld } from './copies.ts';
 import { simulatedDataCentre } from './data-centre.ts';
 import { createNodeTurns } from './node-turns.ts';
 import { SimulatedTime } from './simulated-time.ts';
