@@ -30,4 +30,5 @@ export { ownImage } from './own-image/image.ts';
 export { standInImage } from './stand-in/image.ts';
 export { ANNOTATION_DESCRIBED, courseStandInHooks, isStandIn, standInHooks } from './stand-in/kubelet-hooks.ts';
 export { ANY_TAG } from './catalog/version-lines.ts';
-export { isNearMiss } from './stand-in/near-miss.ts';
+export { isKnownRepository, isNearMiss } from './stand-in/near-miss.ts';
+export { isNonexistentName, isNonexistentTag } from './stand-in/nonexistent-names.ts';

@@ -149,6 +149,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'authoring/texts',
     'containerd/oci',
     'stdlib/zip',
+    'rules',
   ],
   'authoring/disk': [],
   'authoring/check-course': [],

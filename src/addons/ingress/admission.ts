@@ -4,6 +4,7 @@ import { isNotFound, objectKey } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { HttpHandler, Process } from '#host';
 import { mistakeWarning, releaseOf } from '#releases';
+import { isManagedField } from '#rules';
 import { logError, plain } from '../base/server.ts';
 import { conflictOf, planRoutes } from './routes.ts';
 import type { Store } from './store.ts';
@@ -39,8 +40,7 @@ export function upstreamWarnings(store: Store, ingress: Ingress): string[] {
   if (!version) return [];
   const { metadata } = ingress;
   // Check whether the user set the class. If the API server defaulted it, `managedFields` doesn't list it.
-  const namesClass =
-    metadata.annotations?.['kubernetes.io/ingress.class'] ?? JSON.stringify(metadata.managedFields ?? []).includes('f:ingressClassName');
+  const namesClass = metadata.annotations?.['kubernetes.io/ingress.class'] ?? isManagedField(ingress, 'spec.ingressClassName');
   const problem = validationError(ingress, version) ?? conflictOf(store.routes(), ingress);
   return [!namesClass && annotations['tabernetes.dev/default-class-warning'], problem && mistakeWarning(problem)].flatMap(
     (text) => text || [],

@@ -1,5 +1,6 @@
 /** Finds the setting of course.yaml that supplies what a command or a pod has lacked. */
 import { basename, posix } from 'node:path';
+import { findContainerStatus, schedulerVerdictOf } from '#rules';
 import { MISSING_FILE } from '#runner';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { listObjects, type Service } from './cluster.ts';
@@ -85,7 +86,8 @@ export async function cureForFailure(
 
 /** Whether the control plane's taint is all that keeps a pod from every node. */
 async function lacksWorker({ cluster }: Workspace, pod: Pod): Promise<boolean> {
-  if (!/available: \d+ node\(s\) had untolerated taint[^,]*?\.[ "]/.test(JSON.stringify(pod.status.conditions ?? []))) return false;
+  const { reasons } = schedulerVerdictOf(pod);
+  if (reasons.length !== 1 || reasons[0]!.type !== 'taint') return false;
   const nodes = await listObjects<{ spec: { taints?: { key: string }[] } }>(cluster, '/api/v1/nodes');
   return nodes.every(({ spec }) => spec.taints?.map(({ key }) => key).join() === 'node-role.kubernetes.io/control-plane');
 }
@@ -93,13 +95,12 @@ async function lacksWorker({ cluster }: Workspace, pod: Pod): Promise<boolean> {
 /** Returns the cure for a pod that doesn't become ready. */
 export async function cureForPod(workspace: Workspace, { images }: FolderCourse, pod: Pod): Promise<Cure | undefined> {
   if (await lacksWorker(workspace, pod)) return { untainted: true };
-  const waiting = /"reason":"(?:ErrImage\w+|ImagePullBackOff)"/;
   for (const { name, image, ports } of pod.spec.containers) {
-    const status = JSON.stringify(pod.status.containerStatuses?.find((each) => 'name' in each && each.name === name) ?? {});
+    const reason = findContainerStatus(pod.status, name)?.state?.waiting?.reason ?? '';
+    const lacksImage = reason.startsWith('ErrImage') || reason === 'ImagePullBackOff';
     // A name without an owner that no registry has is usually a typo, which describing the image would hide.
-    const isOwn = shortName(image).includes('/') || status.includes('ErrImageNeverPull');
-    if (waiting.test(status) && isOwn && !isDescribed(image, images))
-      return { images: { [shortName(image)]: { port: ports?.[0]?.containerPort } } };
+    const isOwn = shortName(image).includes('/') || reason === 'ErrImageNeverPull';
+    if (lacksImage && isOwn && !isDescribed(image, images)) return { images: { [shortName(image)]: { port: ports?.[0]?.containerPort } } };
   }
   return undefined;
 }

@@ -3,10 +3,10 @@
  * cluster's own pods run on the control plane node, so that they neither take up room on a worker node nor fail with it.
  */
 import type { Cluster } from './cluster.ts';
-import { entriesOf, fieldOf, parseDocuments, textAt, type Entry, type Manifest } from './manifests.ts';
+import { entriesOf, fieldOf, listAt, parseDocuments, textAt, type Entry, type Manifest } from './manifests.ts';
 import { creationCommand, nodePathsOf, type NodePath } from './node-paths.ts';
 import type { Options } from './options.ts';
-import { isWorkload, without } from './selection.ts';
+import { isWorkload, podSpecOf, without } from './selection.ts';
 import { assumeStorage, describeStorage, storageClassOf, type AssumedClass } from './storage.ts';
 
 const ON_CONTROL_PLANE = { 'node-role.kubernetes.io/control-plane': '' };
@@ -43,16 +43,18 @@ function plainIngress(entry: Entry, isLabs: boolean): Entry {
   return { ...entry, object: { ...object, metadata: { ...object.metadata, annotations }, spec } };
 }
 
+const runsIngressNginx = (object: Manifest): boolean =>
+  isWorkload(object) && listAt(podSpecOf(object), 'containers').some((each) => textAt(each, 'image')?.includes('ingress-nginx/controller'));
+
 /** Decides what to add to a cluster that has the namespaces in `existing`. Pure. */
 export function planPlatform(given: readonly Entry[], existing: readonly string[], options: Pick<Options, 'storage'>): Platform {
   const objects = given.map(({ object }) => object);
   const ofKind = (kind: string): Manifest[] => objects.filter((object) => object.kind === kind);
-  const runs = (image: string): boolean => objects.some((object) => isWorkload(object) && JSON.stringify(object).includes(image));
   const storage = assumeStorage(objects, options.storage);
   const nodePaths = nodePathsOf(objects);
   const known = [...existing, ...ofKind('Namespace').map(({ metadata }) => metadata.name)];
   const namespaces = [...new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))].filter((name) => !known.includes(name));
-  const needsIngress = ofKind('Ingress').length > 0 && !runs('ingress-nginx/controller');
+  const needsIngress = ofKind('Ingress').length > 0 && !objects.some(runsIngressNginx);
   const otherClasses = [...new Set(ofKind('Ingress').flatMap((each) => ingressClassOf(each) ?? []))].filter(
     (each) => each !== INGRESS_CLASS,
   );

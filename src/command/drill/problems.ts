@@ -1,6 +1,4 @@
 /** Words the reasons for the exit code 2 that don't keep a drill from running. Pure. */
-import type { Pod } from '#api';
-import { isPodReady } from '#rules';
 import type { Supplied } from './supplies.ts';
 
 const LINES_MAX = 20;
@@ -12,7 +10,8 @@ export interface Problems {
   readonly missing: readonly Supplied[];
   /** The Services and Ingresses that lead to no pod of the manifests, unless that was accepted. */
   readonly podless: readonly string[];
-  readonly pods: readonly Pod[];
+  /** Says which nodes would have room for the pods that can't start. */
+  readonly nodeAdvice?: string | undefined;
 }
 
 function part(title: string, lines: readonly string[]): string[] {
@@ -21,14 +20,11 @@ function part(title: string, lines: readonly string[]): string[] {
 }
 
 /** Returns undefined if there are none. */
-export function problemText({ rejections, unhealthy, missing, podless, pods }: Problems): string | undefined {
-  const lacksRoom = pods.some(
-    (pod) => !isPodReady(pod) && /Insufficient (cpu|memory)|anti-affinity|Too many pods/.test(JSON.stringify(pod.status)),
-  );
+export function problemText({ rejections, unhealthy, missing, podless, nodeAdvice }: Problems): string | undefined {
   const lines = [
     ...part('The API server rejected the manifests.', rejections),
     ...part("The application isn't healthy to begin with.", unhealthy),
-    unhealthy.length > 0 && lacksRoom && 'Your cluster may have more or larger nodes. See --workers, --cpus and --memory.',
+    unhealthy.length > 0 && nodeAdvice,
     rejections.length + unhealthy.length > 0 && 'To test the rest without something, name it with --ignore.',
     ...part(
       'These are missing from the manifests, or misspelled.',

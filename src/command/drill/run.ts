@@ -9,6 +9,7 @@ import { Cluster } from './cluster.ts';
 import { ignoreObjects } from './ignore.ts';
 import type { Input } from './input.ts';
 import { fieldOf, InputError, labelOf, listAt, nameOf, textAt, type Entry, type Manifest } from './manifests.ts';
+import { NodeSizer } from './node-size.ts';
 import type { Options } from './options.ts';
 import { installPlatform, planPlatform } from './platform.ts';
 import { problemText } from './problems.ts';
@@ -137,19 +138,20 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
   const { pods, rejected } = application;
   const rejections = [...selection.rejections, ...rejected.values()];
   const missing = options.allowsMissing ? [] : supplied.filter(({ isExpected }) => !isExpected);
-  if (pods.length === 0 && rejections.length > 0)
-    throw new InputError(problemText({ rejections, unhealthy: [], missing, podless: [], pods }));
+  if (pods.length === 0 && rejections.length > 0) throw new InputError(problemText({ rejections, unhealthy: [], missing, podless: [] }));
   const unvisited = await visitSystemObjects(cluster, platform.entries);
+  const sizer = await NodeSizer.read(cluster, options.cluster);
+  const nodeAdvice = sizer.adviceForStart();
   let error: string | undefined;
   const onStart = ({ problems }: DrillStart): void => {
     const podless = podlessTargets(platform.entries.map(({ object }) => object));
     const isFailing = (label: string): boolean => problems.some((line) => line.startsWith(`${label}:`));
     const unhealthy = problems.filter((line) => !podless.some((label) => line.startsWith(`${label}:`)));
-    error = problemText({ rejections, unhealthy, missing, podless: options.allowsMissing ? [] : podless.filter(isFailing), pods });
+    error = problemText({ rejections, unhealthy, missing, podless: options.allowsMissing ? [] : podless.filter(isFailing), nodeAdvice });
     if (pods.some((pod) => (problems.length > 0 ? isPodReady(pod) : !isPodTerminal(pod)))) return;
     throw error === undefined ? nothingToTest('the application has no running pod', input, selection.inert) : new InputError(error);
   };
-  const drilled = await cluster.lab.drill({ ...drillOptions(options, show), onStart });
+  const drilled = sizer.addToCures(await cluster.lab.drill({ ...drillOptions(options, show), onStart }));
   const { trials, workloads: measured } = resultsIn(drilled, own);
   const workloads = [...measured, ...uncreatedRows(selection, application)];
   const unmeasured = [...drilled.unmeasured.map(({ kind, name, reason }) => ({ kind, name, reason })), ...unvisited];

@@ -1,12 +1,11 @@
 /** Explains why a pod has no node. The scheduler's message says which rules apply, and the nodes and pods supply the facts. Pure. */
-import { isTolerated, taintText } from '#rules';
+import { hasSchedulerReason, isTolerated, schedulerVerdictOf, taintText, type SchedulerReason } from '#rules';
 import { failureTexts } from '#texts/en/failures.ts';
 import { isActive } from '../cluster-summary.ts';
 import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
 import { claimsOf, diagnoseClaim } from './claim.ts';
 import { codeList, diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
 import { explainZone } from './disk.ts';
-import { explainBy, referenceRules } from './messages.ts';
 import { amountText, unrequestedOn, requestOf, unmetLabels, untoleratedTaint } from './node-fit.ts';
 import { diagnoseNode, isDownEverywhere } from './node.ts';
 
@@ -15,15 +14,18 @@ const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 /**
  * Scheduling constraints that are only recognized in the scheduler's message, and not checked against the nodes here. Each entry has the
- * message's pattern, the key of its explanation, and the API field that sets the constraint.
+ * reason's type, which is also the key of its explanation, and the API field that sets the constraint.
  */
 const RULES = [
-  [/free ports/, 'hostPort', 'hostPort'],
-  [/anti-affinity/, 'antiAffinity', 'podAntiAffinity'],
-  [/pod affinity/, 'affinity', 'podAffinity'],
-  [/topology spread/, 'spread', 'topologySpreadConstraints'],
-  [/PersistentVolume's node affinity/, 'volumeNode', 'PersistentVolume.spec.nodeAffinity'],
+  ['hostPort', 'hostPort'],
+  ['antiAffinity', 'podAntiAffinity'],
+  ['affinity', 'podAffinity'],
+  ['spread', 'topologySpreadConstraints'],
+  ['volumeNode', 'PersistentVolume.spec.nodeAffinity'],
 ] as const;
+
+const rulesIn = (reasons: readonly SchedulerReason[]): (typeof RULES)[number][] =>
+  RULES.filter(([type]) => hasSchedulerReason(reasons, type));
 
 interface Obstacle {
   readonly type: 'cordoned' | 'notReady' | 'taint' | 'resource' | 'rule';
@@ -32,10 +34,10 @@ interface Obstacle {
   readonly nodes: NodeObject[];
 }
 
-/** A pod that the scheduler has rejected, with reasons such as "2 Insufficient cpu". */
+/** A pod that the scheduler has rejected. */
 interface Rejection {
   readonly pod: PodObject;
-  readonly reasons: readonly string[];
+  readonly reasons: readonly SchedulerReason[];
   readonly nodes: readonly NodeObject[];
   readonly pods: readonly PodObject[];
 }
@@ -45,7 +47,8 @@ function obstacleOn(node: NodeObject, { pod, pods, reasons }: Rejection): readon
   const taint = untoleratedTaint(pod, node);
   if (taint) return /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(taint.key) ? ['notReady', ''] : ['taint', taintText(taint)];
   const scarce = reasons
-    .flatMap((reason) => (/Too many pods/.test(reason) ? 'pods' : (/Insufficient (\S+?)\.?$/.exec(reason)?.[1] ?? [])))
+    .filter(({ type }) => type === 'insufficient')
+    .map(({ name }) => name)
     .find((resource) => requestOf(pod, resource) > unrequestedOn(node, pods, resource));
   return scarce ? ['resource', scarce] : ['rule', ''];
 }
@@ -95,7 +98,7 @@ function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined 
   if (type === 'cordoned' || type === 'notReady') return clauses[type](names, nodes.length);
   if (type === 'taint') return clauses.taint(detail, names);
   if (type === 'rule') {
-    const fields = RULES.filter(([words]) => rejection.reasons.some((reason) => words.test(reason))).map(([, , field]) => field);
+    const fields = rulesIn(rejection.reasons).map(([, field]) => field);
     return fields.length > 0 ? clauses.rule(codeList(fields), names) : undefined;
   }
   const { request, left } = shortageOf(obstacle, rejection);
@@ -114,13 +117,21 @@ function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection):
   const only = obstacles.length === 1 ? obstacles[0] : undefined;
   if (only?.type === 'taint') return texts.untolerated(name, only.detail, namesOf(only));
   if (only?.type === 'resource' && only.detail !== 'pods') return `${explainShortage(only, rejection)} ${texts.makeRoom}`;
-  const rules = RULES.filter(([words]) => reasons.some((reason) => words.test(reason)));
-  if (only?.type === 'rule' && rules.length === 1) return texts[rules[0]![1]](only.nodes.length);
+  const rules = rulesIn(reasons);
+  if (only?.type === 'rule' && rules.length === 1) return texts[rules[0]![0]](only.nodes.length);
   const clauses = obstacles.map((obstacle) => clauseOf(obstacle, rejection));
   if (clauses.includes(undefined)) return undefined;
   return (
     texts.noFit(name, clauses.join(texts.clauses.and)) + (obstacles.some(({ type }) => type === 'cordoned') ? ` ${texts.uncordon}` : '')
   );
+}
+
+/** Explains a reason that doesn't depend on the node. */
+function explainForAllNodes({ type, name }: SchedulerReason): string | undefined {
+  const { scheduling, config } = failureTexts();
+  if (type === 'noNodes' || type === 'devices') return scheduling[type];
+  if (type === 'claimGone') return scheduling.claimGone(name);
+  return type === 'claimMissing' ? config.missing('PersistentVolumeClaim', name) : undefined;
 }
 
 export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
@@ -135,24 +146,15 @@ export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
   if (isDefault && isDownEverywhere('kube-scheduler', facts)) return about(texts.schedulerDown(name));
   if (!condition && !isDefault) return about(texts.noScheduler(name, schedulerName));
   if (!condition) return isActive(facts.machines.values(), 'kube-scheduler') ? [] : about(texts.unhandled(schedulerName));
-  // The message has the form "0/3 nodes are available: 1 reason, 2 reason. preemption: …".
-  const [verdict = ''] = (condition.message ?? '')
-    .replace(/^\S+ nodes are available: /, '')
-    .split(/ (?:no new claims to deallocate|preemption:)/);
-  if (/unbound immediate|available persistent volumes/.test(verdict))
+  const { reasons } = schedulerVerdictOf(pod);
+  if (hasSchedulerReason(reasons, 'claimUnbound'))
     return [...claimsOf(pod, facts).flatMap((claim) => diagnoseClaim(claim, facts)), ...about(texts.unbound)];
-  const rules = [
-    [/no nodes available/, texts.noNodes],
-    [/cannot allocate all claims/, texts.devices],
-    [/persistentvolumeclaim "(.+?)" (?:is being deleted|bound to non-existent)/, texts.claimGone],
-    ...referenceRules(),
-  ] as const;
-  const general = explainBy(rules, verdict);
+  const general = reasons.map(explainForAllNodes).find(Boolean);
   const [nodes, pods] = [facts.list<NodeObject>('Node'), facts.list<PodObject>('Pod')];
   if (general || !nodes?.length || !pods) return about(general);
-  const rejection = { pod, nodes, pods, reasons: verdict.split(/, (?=\d)/) };
+  const rejection = { pod, nodes, pods, reasons };
   const obstacles = obstaclesOf(rejection);
   const notReady = obstacles.find(({ type }) => type === 'notReady')?.nodes[0];
-  const zone = /PersistentVolume's node affinity/.test(verdict) ? explainZone(pod, facts) : undefined;
+  const zone = hasSchedulerReason(reasons, 'volumeNode') ? explainZone(pod, facts) : undefined;
   return [...about(zone), ...about(explainObstacles(obstacles, rejection)), ...(notReady ? diagnoseNode(notReady, facts).slice(0, 1) : [])];
 }

@@ -23,6 +23,7 @@ import { releaseOfTag, type VersionLines } from '../catalog/version-lines.ts';
 import { interpretersOf } from './interpreters.ts';
 import { isKubernetesProject, knownPorts } from './known-software.ts';
 import { isNearMiss } from './near-miss.ts';
+import { isNonexistentName, isNonexistentTag } from './nonexistent-names.ts';
 import { copyingOwnFiles } from './own-files.ts';
 import type { ReplacedImage } from './server.ts';
 import { knownVersions } from '../catalog/official-versions.ts';
@@ -34,17 +35,15 @@ const BARE_SYSTEM = /^library\/(\w+linux|bash|centos|cirros|fedora|mageia|opensu
 const versionOf = (tag: string, versions: VersionLines | undefined): string => (versions && releaseOfTag(tag, versions)?.software) ?? tag;
 
 const SIZE_BYTES = 62_914_560;
-/** Words that exercises use for images and tags that shouldn't exist. The lab has no list of third-party images to check against. */
-const NONEXISTENT_NAME = /non-?exist|not-?exist|nt-?exist|no-?such|not-?found|invalid|wrong|bogus|typo|9{3}/;
 
 /** Whether a repository outside the catalog exists. Official images must be known by name, and others exist unless they look misspelled. */
 function isPublished(reference: ImageReference): boolean {
   const { registry, path } = reference;
   if (registry === 'registry.k8s.io') return isKubernetesProject(path);
   const isOfficial = registry === 'docker.io' && path.startsWith('library/');
-  return isOfficial
-    ? (imageFactsOf(path) ?? knownPorts(path)) !== undefined
-    : isRegistry(registry) && !NONEXISTENT_NAME.test(path) && !isNearMiss(repositoryOf(reference));
+  if (isOfficial) return (imageFactsOf(path) ?? knownPorts(path)) !== undefined;
+  const looksMistaken = isNonexistentName(path) || isNearMiss(repositoryOf(reference));
+  return isRegistry(registry) && !looksMistaken;
 }
 
 /**
@@ -126,7 +125,7 @@ export function standInFor(reference: ImageReference, oldBehaviors: readonly Old
     software?.files ?? (isInterpreter ? {} : ({ '/app': { directory: true }, '/usr/src/app': { directory: true } } as const));
   return {
     repository,
-    releases: versions || NONEXISTENT_NAME.test(tag) ? [] : [release],
+    releases: versions || isNonexistentTag(tag) ? [] : [release],
     ...(versions && { versions }),
     sizeBytes: SIZE_BYTES,
     annotations: { [ANNOTATION_SIMULATED]: 'true', ...(facts && { [ANNOTATION_CHECKED]: 'true' }) },

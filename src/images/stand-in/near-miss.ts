@@ -14,8 +14,12 @@ function isOneTypoApart(typed: string, known: string): boolean {
   return Math.max(ours.length, theirs.length) === 1 || (ours.length === 2 && theirs === ours[1]! + ours[0]!);
 }
 
+const wellKnown = (): string[] => [...knownRepositories(), ...genericImages.map((image) => image.repository)];
+
+export const isKnownRepository = (repository: string): boolean => wellKnown().includes(repository);
+
 /** Whether a repository is one typo away from a known one, as `docker.io/bitnami/ngnix` is. */
 export function isNearMiss(repository: string): boolean {
-  const known = [...knownRepositories(), ...genericImages.map((image) => image.repository)];
+  const known = wellKnown();
   return !known.includes(repository) && known.some((name) => isOneTypoApart(repository, name));
 }

@@ -1,7 +1,7 @@
 /** What the explanations of a trial read besides its observations, and the readings that they share. Pure. */
 import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 import type { DrillFinding, WhyEvidence } from '#lab';
-import { isPodTerminal } from '#rules';
+import { isPodTerminal, type matchesNodeSelector } from '#rules';
 import { podStatusLabel, type EventObject, type KubeObject, type PodObject } from '#diagnoses';
 import type { Routes } from './services.ts';
 import type { Observed } from './trial.ts';
@@ -15,7 +15,7 @@ export interface Budget extends KubeObject {
 export interface Volume extends KubeObject {
   readonly spec: {
     readonly accessModes?: readonly string[];
-    readonly nodeAffinity?: object;
+    readonly nodeAffinity?: { readonly required?: Parameters<typeof matchesNodeSelector>[0] };
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
   };
 }

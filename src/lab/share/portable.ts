@@ -1,5 +1,5 @@
 /** Removes cluster-assigned fields that another cluster would reject or misread. Defaulted fields stay. */
-import { appAndInitContainers } from '#rules';
+import { appAndInitContainers, isManagedField } from '#rules';
 
 type Texts = Record<string, string>;
 interface Named {
@@ -44,9 +44,6 @@ function drop(from: object | undefined, ...fields: string[]): void {
 const unlessEmpty = <T extends object>(value: T | undefined): T | undefined => (Object.keys(value ?? {}).length > 0 ? value : undefined);
 const withoutToken = (named: readonly Named[] | undefined): readonly Named[] | undefined =>
   unlessEmpty(named?.filter(({ name }) => !name.startsWith('kube-api-access-')));
-/** Whether any field manager has set this field. A field that admission or an allocator filled in has no manager. */
-const isManagedField = ({ metadata }: ApiObject, field: string): boolean =>
-  JSON.stringify(metadata.managedFields ?? []).includes(`"f:${field}"`);
 const isBoundByController = ({ metadata }: ApiObject): boolean =>
   metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
 
@@ -60,7 +57,7 @@ const BY_KIND: Readonly<Record<string, (object: ApiObject) => void>> = {
   Service(service) {
     drop(service.spec, 'clusterIPs', 'ipFamilies', 'healthCheckNodePort');
     if (service.spec?.clusterIP !== 'None') drop(service.spec, 'clusterIP');
-    if (!isManagedField(service, 'nodePort')) for (const port of service.spec?.ports ?? []) drop(port, 'nodePort');
+    if (!isManagedField(service, 'spec.ports.*.nodePort')) for (const port of service.spec?.ports ?? []) drop(port, 'nodePort');
   },
   Job({ metadata, spec }) {
     if (spec?.manualSelector) return;
@@ -69,7 +66,7 @@ const BY_KIND: Readonly<Record<string, (object: ApiObject) => void>> = {
   },
   PersistentVolumeClaim(claim) {
     if (isBoundByController(claim)) drop(claim.spec, 'volumeName');
-    if (!isManagedField(claim, 'storageClassName')) drop(claim.spec, 'storageClassName');
+    if (!isManagedField(claim, 'spec.storageClassName')) drop(claim.spec, 'storageClassName');
   },
   PersistentVolume(volume) {
     if (isBoundByController(volume)) drop(volume.spec, 'claimRef');

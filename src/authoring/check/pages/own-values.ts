@@ -1,4 +1,5 @@
 /** Fills a placeholder for a pod, a node, an address or a node port with what a reader would take from their own cluster. */
+import { allContainers } from '#rules';
 import { podsLike } from '#runner';
 import { listObjects, type Service } from '../cluster.ts';
 import type { Pod } from './pause.ts';
@@ -71,7 +72,7 @@ export class OwnValues {
   async #podName(words: readonly string[], command: string, prefix: string): Promise<string | undefined> {
     const container = / (?:-c|--container)[ =]([\w-]+)/.exec(command)?.[1];
     const fits = ({ metadata, spec }: Pod): boolean =>
-      metadata.name.startsWith(prefix) && (!container || JSON.stringify(spec).includes(`"name":"${container}"`));
+      metadata.name.startsWith(prefix) && (!container || allContainers(spec).some(({ name }) => name === container));
     return bestNamed(words, (await this.#pods(command)).filter(fits))?.metadata.name;
   }
 

@@ -1,4 +1,5 @@
 // The schema a CustomResourceDefinition gives its objects (apiextensions/v1 JSONSchemaProps): OpenAPI v3 with Kubernetes' extensions.
+import { isObject } from '#stdlib';
 
 /** The type of spec.versions[*].schema.openAPIV3Schema. */
 export interface JsonSchema {
@@ -68,6 +69,14 @@ export function valueAt(object: object, path: string): unknown {
   return value;
 }
 
-export const hasRules = (schema: JsonSchema): boolean => JSON.stringify(schema).includes('"x-kubernetes-validations"');
+/** Whether a schema, or any schema inside it, passes a test. */
+function someSchema(schema: JsonSchema, test: (each: JsonSchema) => boolean): boolean {
+  if (test(schema)) return true;
+  const { properties, additionalProperties, items, allOf, anyOf, oneOf, not } = schema;
+  const children = [Object.values(properties ?? {}), additionalProperties, items, allOf, anyOf, oneOf, not].flat();
+  return children.some((child) => isObject(child) && someSchema(child, test));
+}
+
+export const hasRules = (schema: JsonSchema): boolean => someSchema(schema, (each) => each['x-kubernetes-validations'] !== undefined);
 /** Whether validating by a schema may need regular expressions. */
-export const usesRegexps = (schema: JsonSchema): boolean => hasRules(schema) || JSON.stringify(schema).includes('"pattern":');
+export const usesRegexps = (schema: JsonSchema): boolean => hasRules(schema) || someSchema(schema, ({ pattern }) => pattern !== undefined);

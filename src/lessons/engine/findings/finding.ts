@@ -200,15 +200,19 @@ function otherNamespaceOf({ source, item }: Miss, values: Values): string | unde
   return wanted && !changed.includes(wanted) ? changed.at(-1) : undefined;
 }
 
+/** Whether a field with this name has this value, at any depth. */
+function hasFieldValue(parent: unknown, name: string, value: unknown): boolean {
+  if (typeof parent !== 'object' || parent === null) return false;
+  return Object.entries(parent).some(([key, child]) => (key === name && deepEqual(child, value)) || hasFieldValue(child, name, value));
+}
+
 function isOwnChoice({ source, item, field, found }: Miss, values: Values): boolean {
   const object = objectOf(item);
   if (!object || found === undefined || source === 'replicasets' || !/\.(?:image|port|targetPort|containerPort|namespace)$/.test(field))
     return false;
   const earlier = earlierOf(object, source, values);
-  return (
-    !earlier ||
-    (earlier.spec !== undefined && !JSON.stringify(earlier.spec).includes(`"${field.split('.').at(-1)}":${JSON.stringify(found)}`))
-  );
+  if (!earlier) return true;
+  return earlier.spec !== undefined && !hasFieldValue(earlier.spec, field.split('.').at(-1)!, found);
 }
 
 /** Whether correct work could lead to this finding too, because the cluster is catching up or the learner isn't done yet. */

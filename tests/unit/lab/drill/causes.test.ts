@@ -15,7 +15,13 @@ const AFFINITY = { affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDu
 const VOLUME = { metadata: { name: 'disk' }, spec: { nodeAffinity: {}, claimRef: { namespace: 'default', name: 'data' } } };
 const CLAIMS = { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] };
 const DISK = { ...VOLUME, spec: { claimRef: VOLUME.spec.claimRef, accessModes: ['ReadWriteOnce'] } };
-const ZONAL_DISK = { ...DISK, spec: { ...DISK.spec, nodeAffinity: { key: 'topology.kubernetes.io/zone' } } };
+const IN_ZONE = { key: 'topology.kubernetes.io/zone', operator: 'In', values: ['a'] };
+const ON_HOST = { key: 'kubernetes.io/hostname', operator: 'In', values: ['lost'] };
+const diskWith = (...matchExpressions: object[]) => ({
+  ...DISK,
+  spec: { ...DISK.spec, nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } },
+});
+const ZONAL_DISK = diskWith(IN_ZONE);
 const LOOKUPS = { target: { namespace: 'kube-system', name: 'kube-dns' }, backends: [] };
 const WEBHOOK = 'failed calling webhook "check.example.com": timeout';
 const DATABASE = { kind: 'StatefulSet' };
@@ -60,6 +66,9 @@ test.each<[string, Scene, object?]>([
   ['nodeName', { healing: DOWN, after: [{ ...pod('web-3', 'lost'), status: { phase: 'Pending' } }] }],
   ['noOtherNode', unscheduled('2 node(s) had untolerated taint(s)')],
   ['localVolume', { ...unscheduled('volume node affinity conflict', CLAIMS), around: { volumes: [VOLUME] } }],
+  ['localVolume', { ...unscheduled('volume node affinity conflict', CLAIMS), around: { volumes: [diskWith(ON_HOST, IN_ZONE)] } }],
+  ['localVolume', { ...unscheduled('2 Insufficient cpu', CLAIMS), around: { volumes: [diskWith(ON_HOST)] } }],
+  ['noCapacity', { ...unscheduled('2 Insufficient cpu', CLAIMS), around: { volumes: [ZONAL_DISK] } }],
   ['budget', refused(budget('keep', { maxUnavailable: 0 })), { detail: 'maxUnavailable: 0' }],
   ['emptyBudget', refused(budget('keep', {})), { detail: 'keep' }],
   ['twoBudgets', refused(budget('one', {}), budget('two', {}))],

@@ -1,4 +1,5 @@
 /** Says where an object comes from: its owners, how a pod got its node, and who changed it last. Pure. */
+import { isManagedField } from '#rules';
 import { objectTexts } from '#texts/en/dashboard-objects.ts';
 import { isMirrorPod, type PodObject } from '#diagnoses';
 import type { ShownObject } from './context.ts';
@@ -26,7 +27,7 @@ function podCauses(pod: PodObject): readonly Cause[] {
   const { nodeName, containers } = pod.spec;
   if (!nodeName) return [];
   // A client that creates a pod with a nodeName becomes that field's manager. The scheduler's binding records no manager.
-  const isScheduled = !JSON.stringify(fieldsOf(pod)).includes('"f:nodeName"');
+  const isScheduled = !isManagedField(pod, 'spec.nodeName');
   const passing = containers.filter(
     ({ name, readinessProbe }) => readinessProbe && pod.status?.containerStatuses?.some((each) => each.name === name && each.ready),
   );

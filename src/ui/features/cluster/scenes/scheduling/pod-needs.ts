@@ -1,7 +1,7 @@
 /** Lists a pod's scheduling requirements, in kubectl's notation for selectors and taints. */
 import type { Affinity, NodeSelectorTerm } from '#api';
 import { formatLabelSelector } from '#apimachinery';
-import { podTotals } from '#rules';
+import { isManagedField, podTotals } from '#rules';
 import { controlPlaneSceneTexts } from '#texts/en/control-plane-scenes.ts';
 import { asCode } from '#texts/markup.ts';
 import { amountText, requestOf, type PodObject } from '#diagnoses';
@@ -75,5 +75,4 @@ export function labelKeysOf(pod: PodObject): Readonly<Record<string, readonly st
  * Whether the pod was created with `spec.nodeName` already set. Only then does the field have a field manager, because the scheduler's
  * Binding records none.
  */
-export const isPreassigned = ({ metadata }: PodObject): boolean =>
-  'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');
+export const isPreassigned = (pod: PodObject): boolean => isManagedField(pod, 'spec.nodeName');

@@ -1,6 +1,6 @@
 <!-- The Scheduling scene shows the scheduler's last decision about one pod: filters, scores, preemption and the binding. -->
 <script lang="ts">
-  import { isSystemObject } from '#rules';
+  import { isSystemObject, schedulerVerdictOf } from '#rules';
   import { controlPlaneSceneTexts } from '#texts/en/control-plane-scenes.ts';
   import { failureTexts } from '#texts/en/failures.ts';
   import { keyOf, type PodObject, type EventObject } from '#diagnoses';
@@ -62,7 +62,7 @@
   const victims = $derived(
     preemptions.all.filter(({ message }) => message?.includes(`${pod?.metadata.uid}`)).map(({ involvedObject }) => involvedObject?.name),
   );
-  const noPreemption = $derived(pod?.status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message?.split('preemption: ')[1]);
+  const noPreemption = $derived(pod && schedulerVerdictOf(pod).preemption);
   const headline = $derived.by(() => {
     if (!pod) return undefined;
     const { name } = pod.metadata;

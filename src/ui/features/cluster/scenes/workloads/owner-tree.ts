@@ -1,6 +1,6 @@
 /** Arranges workloads and pods by their owner references, and compares each workload's desired and current state. It's pure. */
 import type { LabelSelector, Condition } from '#apimachinery';
-import { isPodTerminal } from '#rules';
+import { isPodTerminal, managersOf } from '#rules';
 import { podStatusLabel, podTone, type PodObject, type KubeObject } from '#diagnoses';
 
 export const WORKLOAD_PATHS = {
@@ -89,8 +89,8 @@ const customReferences = ({ metadata }: KubeObject): NonNullable<KubeObject['met
   );
 
 /** Returns the field manager that set an object's owner references. */
-export const ownerReferenceManagerOf = ({ metadata }: Pick<Workload, 'metadata'>): string | undefined =>
-  metadata.managedFields?.find(({ fieldsV1 = {} }) => JSON.stringify(fieldsV1).includes('"f:ownerReferences"'))?.manager;
+export const ownerReferenceManagerOf = (object: Pick<Workload, 'metadata'>): string | undefined =>
+  managersOf(object, 'metadata.ownerReferences')[0];
 
 /**
  * Returns the objects without an owner, most recently edited first and bare pods last. A custom owner that isn't in `customLists` is
