@@ -179,8 +179,8 @@ export class NodeSizer {
     const gibibytes = Math.ceil((this.size.memoryBytes + bytes) / GIBIBYTE);
     const options = `--cpus ${cpus} --memory ${gibibytes}Gi`;
     const isTooLarge = cpus > WORKER_SIZE.cpus.most || gibibytes * GIBIBYTE > WORKER_SIZE.memoryBytes.most;
-    if (isTooLarge) return `The pods' requests call for ${options}, which is more than a node can have here. Check them, or add --workers.`;
+    if (isTooLarge) return `The requests call for ${options}, which is more than a node can have here. Check them, or add --workers.`;
     const afterLoss = this.#workers.length > 1 ? ', even with one node lost' : '';
-    return `If your nodes are larger, add ${options}. That has room for the pods' requests${afterLoss}.`;
+    return `If your nodes are larger, add ${options}. That is enough CPU and memory for all pods${afterLoss}.`;
   }
 }
