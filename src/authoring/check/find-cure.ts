@@ -1,6 +1,6 @@
 /** Finds the setting of course.yaml that supplies what a command or a pod has lacked. */
 import { basename, posix } from 'node:path';
-import { findContainerStatus, schedulerVerdictOf } from '#rules';
+import { schedulerVerdictOf } from '#rules';
 import { MISSING_FILE } from '#runner';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { listObjects, type Service } from './cluster.ts';
@@ -96,7 +96,7 @@ async function lacksWorker({ cluster }: Workspace, pod: Pod): Promise<boolean> {
 export async function cureForPod(workspace: Workspace, { images }: FolderCourse, pod: Pod): Promise<Cure | undefined> {
   if (await lacksWorker(workspace, pod)) return { untainted: true };
   for (const { name, image, ports } of pod.spec.containers) {
-    const reason = findContainerStatus(pod.status, name)?.state?.waiting?.reason ?? '';
+    const reason = pod.status.containerStatuses?.find((each) => each.name === name)?.state?.waiting?.reason ?? '';
     const lacksImage = reason.startsWith('ErrImage') || reason === 'ImagePullBackOff';
     // A name without an owner that no registry has is usually a typo, which describing the image would hide.
     const isOwn = shortName(image).includes('/') || reason === 'ErrImageNeverPull';

@@ -23,7 +23,7 @@ const NEEDS_PODS = [
 ];
 
 interface ContainerStatus {
-  readonly name: string;
+  readonly name?: string;
   readonly ready?: boolean;
   readonly state?: {
     readonly running?: { readonly startedAt?: string };

@@ -3,17 +3,23 @@ import { expect, test } from 'vitest';
 import { portable, type ApiObject } from '../../../../src/lab/share/portable.ts';
 
 const exported = (object: object): unknown => JSON.parse(JSON.stringify(portable(object as ApiObject)));
-const managing = (field: string) => ({ managedFields: [{ manager: 'kubectl', fieldsV1: { 'f:spec': { [`f:${field}`]: {} } } }] });
+const managing = (spec: object) => ({ managedFields: [{ manager: 'kubectl', fieldsV1: { 'f:spec': spec } }] });
 const BOUND = { annotations: { 'pv.kubernetes.io/bound-by-controller': 'yes' } };
 
 test.each([
   ['a headless Service', 'Service', {}, { clusterIP: 'None', clusterIPs: ['None'] }, { clusterIP: 'None' }],
-  ['a chosen node port', 'Service', managing('nodePort'), { ports: [{ nodePort: 30080 }] }, { ports: [{ nodePort: 30080 }] }],
+  [
+    'a chosen node port',
+    'Service',
+    managing({ 'f:ports': { 'k:{"port":80,"protocol":"TCP"}': { 'f:nodePort': {} } } }),
+    { ports: [{ nodePort: 30080 }] },
+    { ports: [{ nodePort: 30080 }] },
+  ],
   ['an assigned node port', 'Service', {}, { ports: [{ port: 80, nodePort: 31234 }] }, { ports: [{ port: 80 }] }],
   [
     'a claim with a chosen class and volume',
     'PersistentVolumeClaim',
-    managing('storageClassName'),
+    managing({ 'f:storageClassName': {} }),
     { storageClassName: 'fast', volumeName: 'data' },
     { storageClassName: 'fast', volumeName: 'data' },
   ],
