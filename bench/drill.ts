@@ -1,10 +1,9 @@
 /** A whole drill of the three-replica shop: by the command, and by a click on the page's 3+3 cluster. Also one large trial. */
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { DrillReport } from '../src/lab/index.ts';
 import type { Benchmark, Build, Figures } from './benchmark.ts';
-import { todaysBuild } from './build-of.ts';
 import { pageMiB } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 
@@ -29,38 +28,42 @@ spec:
   ports: [{ port: 80 }]
 `;
 const MANY = 100;
-const LOOK_EVERY_MS = 2_000;
+const LOOK_EVERY_MS = 1_000;
 
 function coverageOf({ trials }: Pick<DrillReport, 'trials'>): Figures {
   return { trials: trials.length, 'lab time, s': trials.reduce((sum, { labSeconds }) => sum + labSeconds, 0) };
 }
 
-function byCommand(): Figures {
-  const command = fileURLToPath(new URL('./command.mjs', todaysBuild.simulator()));
-  const startMs = performance.now();
-  const printed = execFileSync(process.execPath, [command, 'drill', '--json', '-'], { input: MANIFEST, encoding: 'utf8' });
-  return { 'whole drill, s': (performance.now() - startMs) / 1_000, ...coverageOf(JSON.parse(printed) as DrillReport) };
+/** Runs the command on manifests. It reports its own use of CPU and memory as it exits. */
+function byCommand(build: Build, manifests: string, ...options: string[]): Promise<{ report: DrillReport; usage: Figures }> {
+  const command = fileURLToPath(new URL('./command.mjs', build.simulator()));
+  const printUsage = 'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
+  const args = ['--import', printUsage, command, 'drill', '--json', ...options, '-'];
+  return new Promise((resolve, reject) => {
+    const child = execFile(process.execPath, args, { maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
+      if (error) return reject(new Error(`The drill failed: ${stderr}`, { cause: error }));
+      const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr) as NodeJS.ResourceUsage;
+      const usage = { 'CPU, s': (userCPUTime + systemCPUTime) / 1e6, 'peak memory, MiB': maxRSS / 1_024 };
+      resolve({ report: JSON.parse(stdout) as DrillReport, usage });
+    });
+    child.stdin!.end(manifests);
+  });
 }
 
-/** One power-off of 100 Services with two pods each. The command reports its own use of CPU and memory as it exits. */
-function manyServices(build: Build): Promise<Figures> {
-  const command = fileURLToPath(new URL('./command.mjs', build.simulator()));
+async function shopByCommand(build: Build): Promise<Figures> {
+  const { report, usage } = await byCommand(build, MANIFEST);
+  return { ...usage, ...coverageOf(report) };
+}
+
+/** One power-off of 100 Services with two pods each. */
+async function manyServices(build: Build): Promise<Figures> {
   const manifests = Array.from({ length: MANY }, (_, at) =>
     MANIFEST.replaceAll('shop', `app-${at}`)
       .replace('replicas: 3', 'replicas: 2')
       .replace("'nginx:1.27'", `'registry.example.com/app-${at}:1', ports: [{ containerPort: 80 }]`),
   );
-  const usage = 'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
-  const args = ['--import', usage, command, 'drill', '--json', '--node=worker-1', '--action=power-off', '-'];
-  return new Promise((resolve, reject) => {
-    const child = execFile(process.execPath, args, { maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
-      if (error) return reject(new Error(`The drill failed: ${stderr}`, { cause: error }));
-      const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr) as NodeJS.ResourceUsage;
-      const measured = Object.keys((JSON.parse(stdout) as DrillReport).trials[0]!.services).length;
-      resolve({ 'CPU, s': (userCPUTime + systemCPUTime) / 1e6, 'peak memory, MiB': maxRSS / 1_024, 'Services measured': measured });
-    });
-    child.stdin!.end(manifests.join('---'));
-  });
+  const { report, usage } = await byCommand(build, manifests.join('---'), '--node=worker-1', '--action=power-off');
+  return { ...usage, 'Services measured': Object.keys(report.trials[0]!.services).length };
 }
 
 /** In the page: returns an object that follows the next drill. */
@@ -90,10 +93,9 @@ async function onPage(tab: PlainTab): Promise<Figures> {
   const waits: number[] = [];
   const mebibytes: number[] = [];
   for (let isOver = false; !isOver; await sleep(LOOK_EVERY_MS)) {
-    const now = await followed.evaluate((each) => ({ finished: each.trials.length, isOver: each.isOver }));
-    mebibytes[now.finished] = Math.max(mebibytes[now.finished] ?? 0, pageMiB(profile));
+    mebibytes.push(pageMiB(profile));
     waits.push((await tab.sh('kubectl get pods')).real);
-    isOver = now.isOver;
+    isOver = await followed.evaluate((each) => each.isOver);
   }
   const trials = await followed.evaluate((each) => each.trials);
   return {
@@ -101,12 +103,12 @@ async function onPage(tab: PlainTab): Promise<Figures> {
     'whole drill, CPU s': tab.cpuSeconds() - cpuBefore,
     ...coverageOf({ trials }),
     'slowest kubectl get pods meanwhile, s': Math.max(...waits),
-    ...Object.fromEntries(mebibytes.flatMap((most, at) => (at < trials.length ? [[`memory in trial ${at + 1}, MiB`, most]] : []))),
+    'peak memory, MiB': Math.max(...mebibytes),
   };
 }
 
 export const drillBenchmarks: readonly Benchmark[] = [
-  { name: 'drill by command', run: byCommand },
+  { name: 'drill by command', runBuild: shopByCommand, isSimultaneous: true },
   { name: 'drill of 100 Services', runBuild: manyServices, isSimultaneous: true },
-  { name: 'drill on the page', run: () => withPlainTab(todaysBuild.site(), onPage) },
+  { name: 'drill on the page', runBuild: (build) => withPlainTab(build.site(), onPage) },
 ];
