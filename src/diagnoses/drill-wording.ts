@@ -1,7 +1,8 @@
 /** Words what a drill found in the current language, and adds what Why? says about the copy's objects. Pure. */
-import type { DrillFinding, WhyEvidence } from '#facts';
+import type { DrillFinding, DrillRemedy, WhyEvidence } from '#facts';
 import { inEnglish } from '#texts/active-language.svelte.ts';
 import { drillFindingTexts } from '#texts/en/drill-findings.ts';
+import { drillRemedyTexts } from '#texts/en/drill-remedies.ts';
 import { unescapeMarkup } from '#texts/markup.ts';
 import { diagnoseSubject } from './failures/diagnose.ts';
 import { namedCause, type Diagnosis, type Facts, type Kind } from './failures/diagnosis.ts';
@@ -37,13 +38,20 @@ export function diagnoseEvidence(
   return subjects.flatMap((subject) => diagnoseSubject(subject, facts).slice(0, 1));
 }
 
-export function wordFinding({ what, name = '', machine = '', detail = '', count = 0, total = 0, why }: DrillFinding): FindingWords {
+function wordRemedy({ what, name = '', detail = '' }: DrillRemedy): string {
+  const text: string | ((name: string, detail: string) => string) = drillRemedyTexts()[what];
+  return typeof text === 'string' ? text : text(name, detail);
+}
+
+export function wordFinding(finding: DrillFinding): FindingWords {
+  const { what, name = '', machine = '', detail = '', count = 0, total = 0, why } = finding;
+  const remedies = (finding.remedies ?? []).map(wordRemedy);
   const texts: { readonly summary: Text; readonly cause?: Text; readonly cure?: Text } = drillFindingTexts()[what];
   const word = (text: Text): string => (typeof text === 'string' ? text : text(name, machine, detail, count, total));
   const reasons = why ? diagnoseEvidence(why).map(namedCause) : [];
   const withReasons = (text: Text): string => [word(text), ...new Set(reasons)].join(' ');
-  if (!texts.cause || !texts.cure) return { summary: withReasons(texts.summary), cause: null, cure: null };
-  return { summary: word(texts.summary), cause: withReasons(texts.cause), cure: word(texts.cure) };
+  if (!texts.cause || !texts.cure) return { summary: [withReasons(texts.summary), ...remedies].join(' '), cause: null, cure: null };
+  return { summary: word(texts.summary), cause: withReasons(texts.cause), cure: remedies.join(' ') || word(texts.cure) };
 }
 
 /** Words a finding for the report that scripts and the command get: in English, and with the users' values unescaped. */

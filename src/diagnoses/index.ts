@@ -43,6 +43,7 @@ export {
   unhealthyText,
   type UnhealthyPart,
 } from './cluster-summary.ts';
+export { uncountedPod } from './failures/workload.ts';
 export { diagnoseEvidence, portKey, reportedWords, wordFinding, type FindingWords } from './drill-wording.ts';
 export { etcdMembers } from './etcd-members.ts';
 export {

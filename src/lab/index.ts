@@ -26,7 +26,7 @@ export type {
   Unmeasured,
 } from './api/drill.ts';
 export { compareResults, hasBeenServed, OK, severityOf, worstOf } from './api/drill-results.ts';
-export type { DrillCause, DrillFinding, WhyEvidence } from '#facts';
+export type { DrillCause, DrillFinding, DrillRemedy, WhyEvidence } from '#facts';
 export type { NewClusterSpec } from './api/names.ts';
 export type { Lessons } from './api/lessons.ts';
 export type { Damage, TaskGrade, Tasks, TimelineEntry } from './api/tasks.ts';

@@ -9,6 +9,7 @@ import type { english as components } from './en/components.ts';
 import type { english as downloads } from './en/downloads.ts';
 import type { english as drill } from './en/drill.ts';
 import type { english as drillFindings } from './en/drill-findings.ts';
+import type { english as drillRemedies } from './en/drill-remedies.ts';
 import type { english as editor } from './en/editor.ts';
 import type { english as dock } from './en/dock.ts';
 import type { english as embed } from './en/embed.ts';
@@ -72,6 +73,7 @@ export interface Catalogue {
   readonly downloads: typeof downloads;
   readonly drill: typeof drill;
   readonly drillFindings: typeof drillFindings;
+  readonly drillRemedies: typeof drillRemedies;
   readonly editor: typeof editor;
   readonly dock: typeof dock;
   readonly embed: typeof embed;

@@ -285,7 +285,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'minisearch', modules: ['ui'], why: "the handbook's search; loaded with the handbook" },
   { name: 're2js', modules: ['stdlib/regexp'], why: 'regular expressions in linear time; loaded on first use' },
   { name: 'devalue', modules: ['shell'], why: "saves a running script's maps and shared objects" },
-  { name: 'unbash', modules: ['shell', 'lessons'], why: "the grammar of the shell's language" },
+  { name: 'unbash', modules: ['shell', 'lessons', 'command'], why: "the grammar of the shell's language" },
   {
     name: 'xstate',
     modules: ['lifecycle', 'host/lifecycle', 'lessons'],

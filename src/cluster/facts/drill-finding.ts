@@ -36,6 +36,9 @@ export type DrillCause =
   | 'onlyPodEvicted'
   | 'evictedTogether'
   | 'drainedInTurn'
+  | 'wideBudget'
+  | 'uncountedPod'
+  | 'onePodService'
   | 'slowStart'
   | 'abruptHandover'
   | 'targetFails'
@@ -70,6 +73,15 @@ export type DrillCause =
   | 'podsRefused'
   | 'namedOutage'
   | 'namedDown'
+  | 'hostPathData'
+  | 'localTraffic'
+  | 'quickStart'
+  | 'unprobedStart'
+  | 'externalTraffic'
+  | 'idleBudget'
+  | 'budgetOfJob'
+  | 'jobNotTried'
+  | 'jobWithoutRetry'
   | 'externalName'
   | 'noSelector'
   | 'noTcpPort'
@@ -82,6 +94,64 @@ export type DrillCause =
   | 'pathFails'
   | 'peerService'
   | 'dnsUnmeasured';
+
+/** One sentence of a cure. Each has its text in src/texts/en/drill-remedies.ts. */
+export interface DrillRemedy {
+  readonly what:
+    | 'addReplica'
+    | 'raiseMinimum'
+    | 'mayBeSingleton'
+    | 'separateData'
+    | 'keepOneReplica'
+    | 'commonData'
+    | 'possibleData'
+    | 'ownVolumes'
+    | 'readyReplicas'
+    | 'addController'
+    | 'addDaemonNode'
+    | 'spread'
+    | 'correctSpread'
+    | 'requireSpread'
+    | 'lowerSkew'
+    | 'reschedule'
+    | 'relaxPodAffinity'
+    | 'rescheduleDns'
+    | 'addBudget'
+    | 'correctBudget'
+    | 'changeBudget'
+    | 'narrowBudget'
+    | 'oneBudget'
+    | 'completeBudget'
+    | 'readyForBudget'
+    | 'acceptOutage'
+    | 'threeMembers'
+    | 'widenSelector'
+    | 'removeNodeName'
+    | 'moveHostPath'
+    | 'moveVolume'
+    | 'outOfService'
+    | 'spareInZone'
+    | 'spareZone'
+    | 'awaitReturn'
+    | 'spareReplicas'
+    | 'limitToleration'
+    | 'lowerToleration'
+    | 'spreadDependencies'
+    | 'shortenStart'
+    | 'addProbe'
+    | 'addPause'
+    | 'longerPause'
+    | 'removeMinDomains'
+    | 'honorTaints'
+    | 'scheduleAnyway'
+    | 'repairApiServers'
+    | 'repairEtcd'
+    | 'keepWebhook'
+    | 'exemptNamespace'
+    | 'ignoreWebhook';
+  readonly name?: string;
+  readonly detail?: string;
+}
 
 /** The objects to ask Why? about, and the part of the copy's state that their diagnoses read. */
 export interface WhyEvidence {
@@ -102,6 +172,8 @@ export interface DrillFinding {
   readonly count?: number;
   readonly total?: number;
   readonly why?: WhyEvidence;
+  /** What this workload still lacks. Without it, the cause's usual cure applies. */
+  readonly remedies?: readonly DrillRemedy[];
   /** The workload's pods that were on the machine. */
   readonly lostPods?: readonly string[];
   /** The workload's newest replacement pod, at the end of the trial. */

@@ -6,12 +6,12 @@ import { mistakenImages } from './images.ts';
 import { labelOf, withoutNulls, type Entry, type Manifest } from './manifests.ts';
 import { NodeLabels } from './node-labels.ts';
 import { isDefinition, isLongRunning, isWebhookConfiguration, isWorkload, podSpecOf } from './selection.ts';
-import { portWarnings, programFor, withStandIns } from './stand-ins.ts';
+import { droppedWarnings, portWarnings, programFor, startSecondsOf, withStandIns } from './stand-ins.ts';
 import type { Supplied } from './supplies.ts';
 import { prepareWebhooks, servedWebhooks } from './webhooks.ts';
 
 const LOOK_EVERY_MS = 5_000;
-/** How long to wait for the next pod to become ready, on top of its probes' delays. The drill then waits some more itself. */
+/** How long to wait for the next pod to become ready, on top of its delays and pauses. The drill then waits some more itself. */
 const PATIENCE_MS = 30_000;
 const START_LIMIT_MS = 1_800_000;
 /** How long an autoscaler gets to apply its `minReplicas`. It looks every 15 s. */
@@ -25,6 +25,8 @@ export interface Application {
   readonly rejected: ReadonlyMap<Manifest, string>;
   readonly skippedWebhooks: readonly Manifest[];
   readonly warnings: readonly string[];
+  /** What each workload's stand-ins leave out, by its label. */
+  readonly dropped: ReadonlyMap<string, readonly string[]>;
 }
 
 class Creator {
@@ -54,11 +56,14 @@ class Creator {
 
 export const listPods = (cluster: Cluster): Promise<Pod[]> => cluster.list<Pod>('/api/v1/pods');
 
-function probeDelayMs(pod: Pod): number {
+function startDelayMs(pod: Pod): number {
   const probes = initAndAppContainers(pod.spec!).flatMap(({ startupProbe, readinessProbe }) =>
     [startupProbe ?? [], readinessProbe ?? []].flat(),
   );
-  return 1_000 * probes.reduce((total, probe) => total + (probe.initialDelaySeconds ?? 0) + (probe.periodSeconds ?? 0), 0);
+  return (
+    1_000 *
+    probes.reduce((total, probe) => total + (probe.initialDelaySeconds ?? 0) + (probe.periodSeconds ?? 0), startSecondsOf(pod.spec!))
+  );
 }
 
 /** Waits for as long as the pods make progress, and returns them. `others` are the pods that the cluster had before. */
@@ -74,7 +79,7 @@ async function waitForPods(cluster: Cluster, others: readonly Pod[]): Promise<Po
     const waiting = pods.filter((pod) => !isPodReady(pod) && !isPodTerminal(pod));
     const readyCount = pods.filter((pod) => isPodReady(pod)).length;
     if (readyCount > progress.readyCount) progress = { readyCount, atMs: time.now };
-    const delayMs = Math.max(0, ...waiting.filter(({ status }) => status?.phase === 'Running').map(probeDelayMs));
+    const delayMs = Math.max(0, ...waiting.filter(({ spec }) => spec?.nodeName).map(startDelayMs));
     const isStuck = time.now - progress.atMs >= PATIENCE_MS + delayMs || time.now - startMs >= START_LIMIT_MS;
     if (waiting.length === 0 || isStuck) return pods;
   }
@@ -126,6 +131,7 @@ export async function installApplication(cluster: Cluster, entries: readonly Ent
     supplied: [...labels.supplied, ...mistaken.map((name) => ({ kind: 'Image', name }))],
     rejected: creator.rejected,
     skippedWebhooks,
+    dropped: new Map(workloads.map((workload) => [labelOf(workload), droppedWarnings(workload)])),
     warnings: [...creator.warnings, ...workloads.flatMap((workload) => portWarnings(workload, services))],
   };
 }

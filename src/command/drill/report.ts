@@ -1,5 +1,5 @@
 /** The report of `tabernetes drill`, which --json prints, and its verdict. Pure. */
-import type { DrillReport, DrillResult, DrillTrial, DrillWorkload } from '#lab';
+import { compareResults, type DrillReport, type DrillResult, type DrillTrial, type DrillWorkload } from '#lab';
 import type { SkippedFile } from './input.ts';
 import type { ClusterOptions } from './options.ts';
 import type { InertObject } from './selection.ts';
@@ -29,7 +29,7 @@ export interface Report {
   readonly supplied: readonly Supplied[];
   readonly ignored: readonly string[];
   readonly cluster: ClusterOptions;
-  readonly unmeasured: readonly Pick<DrillReport['unmeasured'][number], 'kind' | 'name' | 'reason'>[];
+  readonly unmeasured: readonly Pick<DrillReport['unmeasured'][number], 'kind' | 'name' | 'reason' | 'isScaledToZero'>[];
   readonly notes: readonly { readonly kind: string; readonly name: string; readonly text: string }[];
   readonly standInImages: readonly string[];
   readonly inertObjects: readonly InertObject[];
@@ -66,7 +66,8 @@ export function plainRow({ finding: _finding, warnings, ...row }: DrillWorkload)
   return { ...row, warnings: warnings.map(({ text, trial }) => (trial ? `${titleOf(trial)}: ${text}` : text)) };
 }
 
-export function verdictOf({ verdict, seconds, isBelowBudget }: Row): string {
+export function verdictOf({ verdict, seconds, isBelowBudget, isScaledToZero }: Row): string {
+  if (isScaledToZero) return 'nothing to measure';
   if (isBelowBudget) return 'stays below its budget';
   const survives = seconds > 0 ? `survives, partly failing for ${seconds} s` : 'survives';
   return { survives, outage: `outage of ${seconds} s`, down: 'stays down', unmeasured: 'not measured' }[verdict];
@@ -74,12 +75,10 @@ export function verdictOf({ verdict, seconds, isBelowBudget }: Row): string {
 
 /** Returns the worst trial of each Service and Ingress, by its label. */
 export function worstResults(trials: readonly Trial[]): Map<string, { trial: Trial; result: DrillResult }> {
-  const weightOf = ({ outcome, seconds, isStillDegraded }: DrillResult): number =>
-    ['ok', 'degraded', 'recovered', 'down'].indexOf(isStillDegraded ? 'recovered' : outcome) * 100_000 + seconds;
   const worst = new Map<string, { trial: Trial; result: DrillResult }>();
   for (const trial of trials)
     for (const [label, result] of resultsOf(trial))
-      if (!worst.has(label) || weightOf(result) > weightOf(worst.get(label)!.result)) worst.set(label, { trial, result });
+      if (!worst.has(label) || compareResults(result, worst.get(label)!.result) < 0) worst.set(label, { trial, result });
   return worst;
 }
 
@@ -90,18 +89,19 @@ export function concernsOf({ workloads, trials, unmeasured }: Pick<Report, 'work
     const { verdict, trial } = row;
     const subject = `${row.kind} ${row.name}`;
     const text = trial ? `${titleOf(trial)}: ${subject}: ${verdictOf(row)}.` : `${subject} wasn't measured.`;
-    if (verdict !== 'survives') concerns.push({ what: verdict, subject, text });
+    if (verdict !== 'survives' && !row.isScaledToZero) concerns.push({ what: verdict, subject, text });
   }
   for (const [subject, { trial, result }] of worstResults(trials)) {
-    const { outcome, seconds, isStillDegraded } = result;
-    if (isStillDegraded) concerns.push({ what: 'down', subject, text: `${titleOf(trial)}: ${subject} keeps failing in part.` });
+    const { outcome, seconds } = result;
+    const lasting = trials.find((each) => resultsOf(each).some(([label, { isStillDegraded }]) => label === subject && isStillDegraded));
+    if (lasting) concerns.push({ what: 'down', subject, text: `${titleOf(lasting)}: ${subject} keeps failing in part.` });
     // A Service's outage is in the row of its workload.
     else if (outcome === 'recovered' && subject.startsWith('Ingress'))
       concerns.push({ what: 'outage', subject, text: `${titleOf(trial)}: ${subject}: outage of ${seconds} s.` });
   }
   if (trials.some(({ dns }) => dns === null))
     concerns.push({ what: 'unmeasured', subject: 'DNS', text: "Name resolution wasn't measured." });
-  for (const { kind, name } of unmeasured)
+  for (const { kind, name } of unmeasured.filter(({ isScaledToZero }) => !isScaledToZero))
     concerns.push({ what: 'unmeasured', subject: `${kind} ${name}`, text: `${kind} ${name} wasn't measured.` });
   return [...new Map(concerns.map((each) => [each.text, each])).values()];
 }

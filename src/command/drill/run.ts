@@ -1,14 +1,14 @@
 /** Installs the application on a new cluster, runs the drill, and puts the report together. */
 import type { DrillOptions, DrillReport, DrillStart, DrillWorkload } from '#lab';
-import { workloadKeyOf } from '#lab/drill';
+import { jobNote, workloadKeyOf, type Batch } from '#lab/drill';
 import { isPodReady, isPodTerminal, isSystemObject } from '#rules';
 import { errorMessage } from '#stdlib';
-import type { PodObject } from '#diagnoses';
+import { keyOf, type PodObject } from '#diagnoses';
 import { installApplication, listPods, type Application } from './application.ts';
 import { Cluster } from './cluster.ts';
 import { ignoreObjects } from './ignore.ts';
 import type { Input } from './input.ts';
-import { fieldOf, InputError, labelOf, listAt, nameOf, textAt, type Entry, type Manifest } from './manifests.ts';
+import { fieldOf, InputError, labelOf, listAt, nameOf, textAt, withoutNulls, type Entry, type Manifest } from './manifests.ts';
 import { NodeSizer } from './node-size.ts';
 import type { Options } from './options.ts';
 import { installPlatform, planPlatform } from './platform.ts';
@@ -111,6 +111,25 @@ function resultsIn(drilled: DrillReport, own: ReadonlySet<string>): Pick<Report,
   return { trials, workloads: rowsOf(drilled.workloads) };
 }
 
+/** Adds the Jobs that were deleted before the drill began, and the pods that had ended. */
+function notesOf(
+  { notes = [] }: DrillReport,
+  { entries, inert }: Selection,
+  { rejected, pods }: Application,
+  ignored: readonly string[],
+): Report['notes'] {
+  const jobs = entries.map(({ object }) => object).filter((object) => isJob(object) && object.metadata.name && !rejected.has(object));
+  const gone = jobs.filter((job) => !notes.some(({ kind, name }) => `${kind} ${name}` === labelOf(job)));
+  const all = [...notes, ...gone.map((job) => jobNote(withoutNulls(job) as unknown as Batch))];
+  const lacksPods = ignored.length > 0 || inert.some(({ reason }) => reason === REASONS.unknownKind || reason === REASONS.customResource);
+  const reservation = lacksPods ? " It may be meant for pods that didn't run here." : '';
+  const ended = pods.filter((pod) => isPodTerminal(pod) && !pod.metadata.ownerReferences);
+  return [
+    ...all.map(({ kind, name, text, finding }) => ({ kind, name, text: finding.what === 'idleBudget' ? text + reservation : text })),
+    ...ended.map((pod) => ({ kind: 'Pod', name: keyOf(pod), text: "It wasn't tried, because its stand-in ends at once, like a Job's." })),
+  ];
+}
+
 /** Installs the platform and the application. */
 async function install(cluster: Cluster, input: Input, options: Options, show: ShowProgress) {
   await cluster.lab.ready;
@@ -153,8 +172,12 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
   };
   const drilled = sizer.addToCures(await cluster.lab.drill({ ...drillOptions(options, show), onStart }));
   const { trials, workloads: measured } = resultsIn(drilled, own);
-  const workloads = [...measured, ...uncreatedRows(selection, application)];
-  const unmeasured = [...drilled.unmeasured.map(({ kind, name, reason }) => ({ kind, name, reason })), ...unvisited];
+  const withDropped = (row: Row): Row => ({
+    ...row,
+    warnings: [...row.warnings, ...(application.dropped.get(`${row.kind} ${row.name}`) ?? [])],
+  });
+  const workloads = [...measured.map(withDropped), ...uncreatedRows(selection, application)];
+  const unmeasured = [...drilled.unmeasured.map(({ finding: _finding, isUnhealthy: _isUnhealthy, ...each }) => each), ...unvisited];
   const skippedWebhooks = application.skippedWebhooks.map((object) => ({
     kind: object.kind,
     name: nameOf(object),
@@ -174,7 +197,7 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
     concerns,
     cluster: options.cluster,
     unmeasured,
-    notes: (drilled.notes ?? []).map(({ kind, name, text }) => ({ kind, name, text })),
+    notes: notesOf(drilled, selection, application, ignored),
     supplied,
     ignored,
     standInImages: application.images,

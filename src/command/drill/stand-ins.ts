@@ -1,13 +1,17 @@
 /**
- * Turns each container of a valid workload into a plain stand-in, which opens its Services' ports and gets ready after its probes' delays.
- * What the scheduler and the controllers read stays as it is. Pure.
+ * Turns each container of a valid workload into a plain stand-in, which opens its Services' ports and gets ready after its probes' delays
+ * and its pauses. What the scheduler and the controllers read stays as it is. Pure.
  */
 import type { Container, PodSpec, Probe, Service } from '#api';
 import { initAndAppContainers } from '#rules';
 import { labelOf, type Manifest } from './manifests.ts';
+import { pauseOfCommand, pauseOfHook, type Pause } from './pauses.ts';
 import { isJob, podSpecOf, selectsPodsOf, withPodSpec } from './selection.ts';
 
 const STAND_IN = 'tabernetes.example/stand-in:v1.0.0';
+/** The stand-in's program that waits for a number of seconds. */
+const SLEEP = '/sleep';
+const HOOKS = ['postStart', 'preStop'] as const;
 const PROBE_PORT = 65_001;
 const DEFAULT_GRACE_SECONDS = 30;
 /** These keep their programs, because Ingresses are measured through them. */
@@ -36,14 +40,38 @@ function passing({ exec: _exec, httpGet: _httpGet, grpc: _grpc, ...timing }: Pro
   return { ...timing, tcpSocket: { port: PROBE_PORT } };
 }
 
-/** Keeps a `preStop` hook's pause, which decides whether a drained pod serves until its replacement is ready. */
-function pauseOf({ lifecycle }: Container, { terminationGracePeriodSeconds = DEFAULT_GRACE_SECONDS }: PodSpec): Container['lifecycle'] {
-  const { sleep, exec } = lifecycle?.preStop ?? {};
-  const seconds = Math.min(
-    sleep?.seconds ?? Number(/\bsleep (\d+)/.exec(exec?.command?.join(' ') ?? '')?.[1] ?? 0),
-    terminationGracePeriodSeconds,
-  );
-  return seconds > 0 ? { preStop: { sleep: { seconds } } } : undefined;
+const sleeping = ({ seconds }: Pause): string[] | undefined => (seconds > 0 ? [SLEEP, String(seconds)] : undefined);
+const isSetup = (container: Container, spec: PodSpec): boolean =>
+  !spec.containers.includes(container) && container.restartPolicy !== 'Always';
+
+/** Keeps the hooks' pauses, which decide when a new pod is ready, and whether a drained one serves until then. */
+function hooksOf(container: Container, { terminationGracePeriodSeconds = DEFAULT_GRACE_SECONDS }: PodSpec): Container['lifecycle'] {
+  // A `sleep` action can't be longer than the grace period, even after a start.
+  const command = sleeping(pauseOfHook(container.lifecycle?.postStart, container));
+  const seconds = Math.min(Math.ceil(pauseOfHook(container.lifecycle?.preStop, container).seconds), terminationGracePeriodSeconds);
+  if (!command && seconds === 0) return undefined;
+  return { ...(command && { postStart: { exec: { command } } }), ...(seconds > 0 && { preStop: { sleep: { seconds } } }) };
+}
+
+/** How long a pod's stand-ins sleep before it can be ready. */
+export function startSecondsOf(spec: PodSpec): number {
+  const commands = initAndAppContainers(spec).flatMap(({ command, lifecycle }) => [command, lifecycle?.postStart?.exec?.command]);
+  return commands.reduce((total, command) => total + (command?.[0] === SLEEP ? Number(command[1]) : 0), 0);
+}
+
+/** Names the init containers and hooks that may take longer than their stand-ins do. */
+export function droppedWarnings(workload: Manifest): string[] {
+  const spec = podSpecOf(workload) as PodSpec;
+  const dropped = initAndAppContainers(spec)
+    .filter(({ image }) => !programFor(image))
+    .flatMap((container) => {
+      const { name, lifecycle } = container;
+      const pauses = HOOKS.map((hook) => ({ label: `the \`${hook}\` hook of \`${name}\``, ...pauseOfHook(lifecycle?.[hook], container) }));
+      if (isSetup(container, spec)) pauses.push({ label: `the init container \`${name}\``, ...pauseOfCommand(container) });
+      return pauses.filter(({ isComplete }) => !isComplete);
+    })
+    .map(({ label, seconds }) => `${seconds > 0 ? `only ${seconds} s` : 'no time'} for ${label}`);
+  return dropped.length > 0 ? [`The drill can read only an unconditional \`sleep\`, so it allowed ${dropped.join(', and ')}.`] : [];
 }
 
 function standIn(container: Container, spec: PodSpec, settings: Readonly<Record<string, string>>): Container {
@@ -54,14 +82,14 @@ function standIn(container: Container, spec: PodSpec, settings: Readonly<Record<
     ...container,
     image: STAND_IN,
     imagePullPolicy: 'IfNotPresent',
+    command: isSetup(container, spec) ? sleeping(pauseOfCommand(container)) : undefined,
     // The arguments stay, because they can name Services.
-    command: undefined,
     args: [...(command ?? []), ...(args ?? [])],
     env: [...(env ?? []), ...Object.entries(settings).map(([name, value]) => ({ name, value }))],
     startupProbe: startupProbe ? passing(startupProbe) : undefined,
     readinessProbe: readinessProbe ? passing(readinessProbe) : undefined,
     livenessProbe: undefined,
-    lifecycle: pauseOf(container, spec),
+    lifecycle: hooksOf(container, spec),
   };
 }
 

@@ -43,7 +43,8 @@ function wordResult({ outcome, seconds, isStillDegraded }: DrillResult): string 
 }
 
 /** Returns the last line. It isn't wrapped, so that it's whole where only the end of the output is shown. */
-function lastLine({ concerns, trials, inertObjects, ignored }: Report): string {
+function lastLine({ concerns, trials, inertObjects, ignored, workloads, notes, warnings }: Report): string {
+  const remarkCount = workloads.flatMap((row) => row.warnings).length + notes.length + warnings.length;
   const groups = Object.entries(CONCERNS).flatMap(([what, title]) => {
     const subjects = new Set(concerns.filter((each) => each.what === what).map(({ subject }) => subject));
     return subjects.size > 0 ? `${title}: ${listed([...subjects])}.` : [];
@@ -53,6 +54,7 @@ function lastLine({ concerns, trials, inertObjects, ignored }: Report): string {
       ? 'The exit code is 0, but --strict would fail.'
       : `Passed ${counted(trials.length, 'trial')}: every workload survives.`,
     ...groups,
+    groups.length === 0 && remarkCount > 0 && `The report has ${counted(remarkCount, 'remark')}.`,
     !trials.some(({ action }) => action === 'rolling-drain') && 'No rolling drain was tried.',
     ignored.length > 0 && `--ignore left out ${counted(ignored.length, 'object')}.`,
     inertObjects.length > 0 && `Nothing acted on ${counted(inertObjects.length, 'object')}.`,
@@ -138,7 +140,7 @@ export function formatReport(report: Report): string {
       unmeasured.map(({ kind, name, reason }) => `${kind} ${name}: ${reason}`),
     ),
     section(
-      'Measured differently',
+      'Notes',
       report.notes.map(({ kind, name, text }) => `${kind} ${name}: ${text}`),
     ),
     section(

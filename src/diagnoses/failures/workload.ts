@@ -1,5 +1,6 @@
 /** Explains why a workload lacks ready pods, why its autoscaler can't scale it, and why its budget allows no eviction. Pure. */
 import {
+  controllerOf,
   isConditionTrue,
   selectorFromLabelSelector,
   selectorFromMap,
@@ -9,7 +10,7 @@ import {
 } from '#apimachinery';
 import { isPodTerminal } from '#rules';
 import { failureTexts } from '#texts/en/failures.ts';
-import type { KubeObject } from '../objects.ts';
+import type { KubeObject, PodObject } from '../objects.ts';
 import { diagnosisOf, eventsOf, findNamed, knownKind, type Diagnosis, type Facts } from './diagnosis.ts';
 import { explainBy, latestEvent, referenceRules } from './messages.ts';
 import { isDownEverywhere } from './node.ts';
@@ -37,7 +38,9 @@ interface Autoscaler extends KubeObject {
 
 interface Budget extends KubeObject {
   readonly spec: { readonly selector?: LabelSelector };
-  readonly status?: Readonly<Record<'disruptionsAllowed' | 'currentHealthy' | 'desiredHealthy' | 'expectedPods', number>>;
+  readonly status?: Readonly<Record<'disruptionsAllowed' | 'currentHealthy' | 'desiredHealthy' | 'expectedPods', number>> & {
+    readonly conditions?: readonly Condition[];
+  };
 }
 
 const sceneOf = (kind: string, { metadata }: KubeObject): Diagnosis['scene'] => ({
@@ -112,10 +115,25 @@ export function diagnoseAutoscaler(autoscaler: Autoscaler, facts: Facts): Diagno
   return own ? [about(own)] : [...(target ? diagnoseWorkload(target, facts, wanted.kind) : []), about(object.noMetrics)];
 }
 
+const SCALABLE_KINDS = ['ReplicaSet', 'StatefulSet', 'ReplicationController'];
+
+/** Returns the one of a budget's `pods` that keeps its controller from adding up their owners' replicas. */
+export function uncountedPod(conditions: readonly Condition[] | undefined, pods: readonly PodObject[]): PodObject | undefined {
+  if (!conditions?.some(({ reason }) => reason === 'SyncFailed')) return undefined;
+  return pods.find((pod) => {
+    const owner = controllerOf(pod);
+    return owner && !SCALABLE_KINDS.includes(owner.kind);
+  });
+}
+
 export function diagnoseBudget(budget: Budget, facts: Facts): Diagnosis[] {
   const { metadata, spec, status } = budget;
-  if (!status?.expectedPods || status.disruptionsAllowed > 0 || status.currentHealthy > status.desiredHealthy) return [];
   const selector = selectorFromLabelSelector(spec.selector);
+  const isSelected = (pod: PodObject): boolean => pod.metadata.namespace === metadata.namespace && selector.matches(pod.metadata.labels);
+  const uncounted = uncountedPod(status?.conditions, (facts.list<PodObject>('Pod') ?? []).filter(isSelected));
+  if (uncounted)
+    return [diagnosisOf(failureTexts().workload.uncounted(metadata.name, uncounted.metadata.name), 'PodDisruptionBudget', budget)];
+  if (!status?.expectedPods || status.disruptionsAllowed > 0 || status.currentHealthy > status.desiredHealthy) return [];
   const [owner] = workloadsSelected(selector, metadata.namespace, facts);
   const text = failureTexts().workload.noEviction(metadata.name, status.desiredHealthy, status.currentHealthy);
   return [

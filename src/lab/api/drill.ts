@@ -54,6 +54,8 @@ export interface DrillWorkload {
   readonly seconds: number;
   /** It's set if the verdict is `down` although some of its pods still work. */
   readonly isBelowBudget?: true;
+  /** It's set if the verdict is `unmeasured` because there is nothing to measure. */
+  readonly isScaledToZero?: true;
   /** It's null if the workload wasn't measured. */
   readonly trial: PlannedTrial | null;
   readonly summary: string;
@@ -101,7 +103,7 @@ export interface DrillTrial extends PlannedTrial {
   readonly labSeconds: number;
 }
 
-/** A Service or Ingress that was measured in a way that the reader should know about, such as past its NetworkPolicy. */
+/** Something to know about an object without a row, such as a Job that wasn't tried, or a Service that was measured past its NetworkPolicy. */
 export interface DrillNote {
   readonly kind: string;
   /** `NAMESPACE/NAME` */
@@ -119,6 +121,8 @@ export interface Unmeasured {
   readonly reason: string;
   /** Whether it was failing to begin with. Otherwise it can't be visited, as with UDP or without a selector. */
   readonly isUnhealthy: boolean;
+  /** It's set if all of its workloads are scaled to zero. */
+  readonly isScaledToZero?: true;
   /** The data behind `reason`. Its form is not part of the API. */
   readonly finding: DrillFinding;
 }

@@ -6,8 +6,9 @@ import type { Copy } from './copy.ts';
 import { isNodePending, isStuck, unsettledPods, type ApiState } from './pending.ts';
 import { planTrials } from './plan.ts';
 import { LOOK_EVERY_MS, readState, requireAnswer } from './reading.ts';
+import { listNotes } from './remarks.ts';
 import { isServed } from './results.ts';
-import type { Ingress, Routes, Service } from './services.ts';
+import type { Autoscaler, Controller, Ingress, Routes, Service } from './services.ts';
 import { holdAutoscalers, listControllers, listSubjects, type Subject } from './subjects.ts';
 import { HEALTHY_FOR_MS, Targets, textOf } from './targets.ts';
 import { listWebhooks, type Webhook } from './webhooks.ts';
@@ -30,6 +31,8 @@ export interface Scene extends Routes {
   /** The Services that are judged by their pods instead of by visits. */
   readonly peers: readonly Service[];
   readonly webhooks: readonly Webhook[];
+  readonly controllers: readonly Controller[];
+  readonly autoscalers: readonly Autoscaler[];
   readonly hasChosenTargets: boolean;
 }
 
@@ -77,7 +80,8 @@ export async function takeBaseline(copy: Copy, options: DrillOptions): Promise<B
     services: await requireAnswer(copy, () => copy.list<Service>('Service')),
     ingresses: await requireAnswer(copy, () => copy.list<Ingress>('Ingress')),
   };
-  const minimums = await holdAutoscalers(copy);
+  const autoscalers = await requireAnswer(copy, () => copy.list<Autoscaler>('HorizontalPodAutoscaler'));
+  const minimums = await holdAutoscalers(copy, autoscalers);
   const targets = new Targets(copy, routes, options.targets);
   await targets.start(first.pods, await listControllers(copy));
   const lost = machines.filter(({ power, state }) => power === 'off' || state === 'frozen');
@@ -85,7 +89,8 @@ export async function takeBaseline(copy: Copy, options: DrillOptions): Promise<B
   const { pods } = await settle(copy, offNodes);
   const { changes } = copy.lab.visitors.record();
   if (!isServed(changes)) throw drillError('no-api', `the cluster's API doesn't accept writes: ${changes.at(-1)?.error ?? 'no response'}`);
-  const subjects = await listSubjects(copy, pods, routes, minimums);
+  const controllers = await listControllers(copy);
+  const subjects = await listSubjects(copy, pods, routes, controllers, minimums);
   const { peers, ...measured } = await targets.keepWorking(pods);
   const unhealthy = measured.unmeasured
     .filter(({ isUnhealthy }) => isUnhealthy)
@@ -94,6 +99,8 @@ export async function takeBaseline(copy: Copy, options: DrillOptions): Promise<B
   if (options.requireHealthy && ownProblems.length > 0)
     throw drillError('unhealthy', ["the application isn't healthy to begin with", ...ownProblems].join('\n'));
   const problems = [...unhealthy, ...subjects.flatMap(problemOf)];
-  const scene = { ...routes, subjects, peers, webhooks: await listWebhooks(copy, routes), hasChosenTargets: options.targets !== undefined };
-  return { snapshot: withPodStartTime(await copy.snapshot()), ...measured, problems, planned, scene };
+  const hasChosenTargets = options.targets !== undefined;
+  const notes = [...(await listNotes(copy, pods, controllers, hasChosenTargets ? [] : routes.services)), ...(measured.notes ?? [])];
+  const scene = { ...routes, subjects, peers, controllers, autoscalers, webhooks: await listWebhooks(copy, routes), hasChosenTargets };
+  return { snapshot: withPodStartTime(await copy.snapshot()), ...measured, ...(notes.length > 0 && { notes }), problems, planned, scene };
 }

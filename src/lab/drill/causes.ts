@@ -3,14 +3,15 @@
  * as where the pods were, and leaves the state of single objects to the code behind Why?. Pure.
  */
 import { compareResults, type DrillResult } from '#lab';
-import { findUntoleratedTaint, isSystemObject, matchesNodeAffinity } from '#rules';
-import { dnsPods, type PodObject } from '#diagnoses';
+import { isSystemObject } from '#rules';
+import { dnsPods } from '#diagnoses';
 import { explainBlocked } from './blocked-drains.ts';
+import { othersUnder, protects } from './budgets.ts';
 import { explainControlPlaneDown, explainControlPlanePause } from './control-plane-causes.ts';
 import { explainMissing, nodeRulesOf, staysShort } from './missing-pods.ts';
 import { isOutage } from './results.ts';
 import { kindOf, selects, servicesOf } from './services.ts';
-import { about, isOfOneNode, volumesOf, type Explanation, type Surroundings } from './surroundings.ts';
+import { about, budgetsOf, isOfOneNode, isPinned, volumesOf, type Explanation, type Surroundings } from './surroundings.ts';
 import type { Observed, ObservedVisit, ObservedWorkload } from './trial.ts';
 import type { Workload } from './workloads.ts';
 
@@ -38,15 +39,6 @@ function suspectsFor<T extends Workload>(visit: ObservedVisit | undefined, workl
   return workloads.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** Whether a pod's node selector or node affinity rules out every other node that it could use. */
-function isPinned(pod: PodObject, { before }: Observed): boolean {
-  const others = before.nodes.filter(
-    ({ metadata, spec }) =>
-      metadata.name !== pod.spec.nodeName && !findUntoleratedTaint(spec?.taints, pod.spec.tolerations, ['NoSchedule']),
-  );
-  return others.length > 0 && !others.some((node) => matchesNodeAffinity(pod, node));
-}
-
 /** Explains why none of a workload's pods was serving for a time. */
 function explainWiped(workload: Workload, observed: Observed, around: Surroundings): Explanation {
   const { kind, before } = workload;
@@ -62,7 +54,21 @@ function explainWiped(workload: Workload, observed: Observed, around: Surroundin
   if (before.length === 1 && hasOwnDisk && kind !== 'StatefulSet') return { ...facts, what: 'onlyPodWithDisk' };
   if (action === 'power-off') return { ...facts, what: before.length === 1 ? 'onlyPod' : 'allPods', count: before.length };
   if (before.length === 1) return { ...facts, what: 'onlyPodEvicted' };
+  const { pods } = observed.before;
+  const wide = budgetsOf(pod, around).find((each) => !protects(each, workload, pods) && othersUnder(each, workload, pods).length > 0);
+  if (wide) return { ...facts, what: 'wideBudget', detail: wide.metadata.name };
   return { ...facts, what: before.every(({ spec }) => spec.nodeName === pod.spec.nodeName) ? 'evictedTogether' : 'drainedInTurn' };
+}
+
+/** Explains an outage of a Service that selects only one of a workload's pods, if that pod was lost. */
+function explainOnePod(visit: ObservedVisit | undefined, { workloads }: Observed, around: Surroundings): Explanation | undefined {
+  for (const service of visit && isOutage(visit.result) ? servicesOf(visit.target, around) : []) {
+    const [pod, ...others] = workloads.flatMap(({ before }) => before.filter((each) => selects(service, each)));
+    const hasSurvivors = workloads.some(({ lost, fewest }) => pod && lost.includes(pod) && fewest > 0);
+    if (pod && others.length === 0 && hasSurvivors)
+      return { what: 'onePodService', name: service.metadata.name, detail: pod.metadata.name };
+  }
+  return undefined;
 }
 
 function targetFails({ target }: ObservedVisit): Explanation {
@@ -101,11 +107,14 @@ export function explainWorkload(
   const { healing, lost, fewest, before } = workload;
   const isFailing = isOutage(result) || result.isStillDegraded;
   if (isControlPlaneDown(observed) && (isFailing || healing.outcome === 'down')) return explainControlPlaneDown(observed);
+  const onePod = explainOnePod(visit, observed, around);
+  if (onePod) return onePod;
   if (staysShort(workload, observed)) return explainMissing(workload, observed, around);
   if (isFailing && isWipedOut(workload, result, observed)) return explainWiped(workload, observed, around);
-  if (isFailing) return visit ? targetFails(visit) : { ...about(workload, observed), what: 'displaced' };
+  if (isFailing) return visit ? { ...targetFails(visit), workloadKey: workload.key } : { ...about(workload, observed), what: 'displaced' };
   const delay = explainDelay(healing.outcome === 'ok' ? undefined : workload, result.outcome === 'degraded', observed);
-  return delay ?? { what: lost.length > 0 || fewest < before.length ? 'othersServe' : 'untouched' };
+  if (delay) return { ...delay, workloadKey: workload.key };
+  return { what: lost.length > 0 || fewest < before.length ? 'othersServe' : 'untouched' };
 }
 
 export function explainTrial(observed: Observed, around: Surroundings): Explanation {
@@ -119,6 +128,8 @@ export function explainTrial(observed: Observed, around: Surroundings): Explanat
     );
   if (observed.drainError !== undefined) return explainBlocked(observed, around);
   if (isControlPlaneDown(observed)) return explainControlPlaneDown(observed);
+  const onePod = explainOnePod(visit, observed, around);
+  if (onePod) return onePod;
   const missing = withOutcome('down').find((workload) => staysShort(workload, observed));
   if (missing) return explainMissing(missing, observed, around);
   const webhook = workloads.find(({ refusingWebhook }) => refusingWebhook)?.refusingWebhook;
@@ -132,7 +143,12 @@ export function explainTrial(observed: Observed, around: Surroundings): Explanat
     (a, b) => Number(a.lost.length === 0) - Number(b.lost.length === 0),
   );
   const delay = explainDelay(late, visit?.result.outcome === 'degraded', observed);
-  if (delay) return delay;
+  const [hit] = suspectsFor(
+    visit,
+    workloads.filter(({ lost }) => lost.length > 0),
+    around,
+  );
+  if (delay) return { ...delay, workloadKey: (delay.what === 'abruptHandover' ? hit : late)?.key };
   if (changes.outcome !== 'ok' || canary.outcome !== 'ok') return explainControlPlanePause(observed);
   if (trial.action === 'power-off') return { what: dns?.result.outcome === 'degraded' ? 'someLookupsFail' : 'unaffected' };
   return { what: workloads.some(({ lost }) => lost.length > 0) ? 'drained' : 'nothingToEvict' };

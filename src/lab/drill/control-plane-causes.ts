@@ -11,10 +11,16 @@ const PAUSE_MAX_SECONDS = 120;
 export function explainControlPlaneDown({ before, after, machineNames, changes, changesError }: Observed): DrillFinding {
   const isLost = ({ name }: { readonly name: string }): boolean => machineNames.includes(name);
   const remaining = before.machines.filter((machine) => !isLost(machine));
-  if (!remaining.some((machine) => isRunning(machine, 'kube-apiserver'))) return { what: 'onlyApiServer' };
+  if (!remaining.some((machine) => isRunning(machine, 'kube-apiserver'))) {
+    const hasSeveral = before.machines.filter(({ roles }) => roles.includes('control-plane')).length > 1;
+    return { what: 'onlyApiServer', ...(hasSeveral && { remedies: [{ what: 'repairApiServers' }] }) };
+  }
   const { voters, voterCount } = etcdMembers(before.machines);
   const count = voters.filter((machine) => !isLost(machine) && isRunning(machine, 'etcd')).length;
-  if (count < quorumOf(voterCount)) return { what: 'quorumLost', count, total: voterCount };
+  if (count < quorumOf(voterCount)) {
+    const wasShort = voterCount >= 3 && voters.filter((machine) => isRunning(machine, 'etcd')).length < voterCount;
+    return { what: 'quorumLost', count, total: voterCount, ...(wasShort && { remedies: [{ what: 'repairEtcd' }] }) };
+  }
   const webhook = webhookIn(changesError);
   if (webhook) return { what: 'webhookDown', name: webhook };
   const target = kubectlTarget(before.machines);

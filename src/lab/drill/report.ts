@@ -4,22 +4,27 @@ import { compareResults, OK, worstOf, type DrillFinding, type DrillResult, type 
 import { isPodTerminal } from '#rules';
 import { keyOf, reportedWords, type EventObject, type PodObject } from '#diagnoses';
 import type { Scene } from './baseline.ts';
+import type { Budget } from './budgets.ts';
 import { explainTrial, healingWorkloads } from './causes.ts';
 import type { Copy } from './copy.ts';
+import { withCure } from './cures.ts';
 import { isOutage } from './results.ts';
 import { judgeWorkload, namedOutages, rowOf, visitsByWorkload } from './rows.ts';
 import { kindOf, nameOf, selects } from './services.ts';
-import { podsLeft, type Budget, type Explanation, type Surroundings, type Volume } from './surroundings.ts';
+import { podsLeft, type Explanation, type Surroundings, type Volume } from './surroundings.ts';
 import type { Observed } from './trial.ts';
 import { gatherWhy, type Lists } from './why.ts';
 import { isOn, ownerKey, staysOnNode } from './workloads.ts';
 
 type Complete = (explanation: Explanation) => Promise<DrillFinding>;
 
-async function surroundingsOf(copy: Copy, { services, ingresses }: Scene): Promise<Surroundings> {
+async function surroundingsOf(copy: Copy, { services, ingresses, controllers, autoscalers, webhooks }: Scene): Promise<Surroundings> {
   return {
     services,
     ingresses,
+    controllers,
+    autoscalers,
+    webhooks,
     budgets: (await copy.list<Budget>('PodDisruptionBudget')) ?? [],
     volumes: (await copy.list<Volume>('PersistentVolume')) ?? [],
     warnings: (await copy.list<EventObject>('Warning')) ?? [],
@@ -88,11 +93,10 @@ export async function reportTrial(copy: Copy, observed: Observed, scene: Scene):
   const lists: Lists = {};
   const blocked = observed.drainError !== undefined;
   const machine = (blocked && observed.lastDrained) || trial.machine;
-  const complete: Complete = async ({ ask, ...finding }) => ({
-    ...finding,
-    machine,
-    ...(ask && { why: await gatherWhy(copy, ask, lists) }),
-  });
+  const complete: Complete = async (explanation) => {
+    const { ask, ...finding } = withCure(explanation, observed, around);
+    return { ...finding, machine, ...(ask && { why: await gatherWhy(copy, ask, lists) }) };
+  };
   const finding = await complete(explainTrial(observed, around));
   const services = servicesIn(observed, scene);
   const ingresses = resultsOf(observed, 'Ingress');

@@ -1,8 +1,11 @@
 /** Gives each workload its verdict in a trial, and picks its worst one over all trials. Pure. */
 import { compareResults, worstOf, type DrillFinding, type DrillResult, type DrillWarning, type DrillWorkload } from '#lab';
+import { isSystemObject } from '#rules';
 import { reportedWords } from '#diagnoses';
 import { explainBlocking } from './blocked-drains.ts';
+import { protects } from './budgets.ts';
 import { explainWorkload } from './causes.ts';
+import { withCure } from './cures.ts';
 import { staysShort } from './missing-pods.ts';
 import { isOutage } from './results.ts';
 import { kindOf, selects, servicesOf, type Routes } from './services.ts';
@@ -42,6 +45,18 @@ function lostDirectories({ lost, kind }: ObservedWorkload, { after, trial }: Obs
   return [...new Set(mounts.filter(({ name }) => names.includes(name)).map(({ mountPath }) => mountPath))];
 }
 
+/** Warns if a drain took all of a workload's pods, and nothing but the quick start of the new ones prevented an outage. */
+function startWarning(workload: ObservedWorkload, observed: Observed, around: Surroundings): DrillFinding | false {
+  const { before, fewest, firstEvictedMs, lastStoppedMs } = workload;
+  const pod = before[0]!;
+  const wasDrained = observed.trial.action !== 'power-off' && firstEvictedMs !== undefined && lastStoppedMs !== undefined;
+  if (!wasDrained || fewest === 0 || isSystemObject(workload)) return false;
+  const isProtected = budgetsOf(pod, around).some((budget) => protects(budget, workload, observed.before.pods));
+  if (!isProtected) return { what: 'quickStart', count: Math.ceil((lastStoppedMs - firstEvictedMs) / 1_000) };
+  const isProbed = pod.spec.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe);
+  return !isProbed && around.services.some((service) => selects(service, pod)) && { what: 'unprobedStart' };
+}
+
 function warningsOf(workload: ObservedWorkload, observed: Observed, around: Surroundings, required: number): DrillFinding[] {
   const { kind, before, serving, fewest, healing, refusingWebhook } = workload;
   const total = before.length;
@@ -50,10 +65,14 @@ function warningsOf(workload: ObservedWorkload, observed: Observed, around: Surr
   const warnings: (DrillFinding | false)[] = [
     serving > 0 && staysShort(workload, observed) && { what: 'staysShort', count: serving, total },
     fewest > 0 && fewest < required && required <= total && { what: 'belowBudget', count: fewest, total: required },
-    kind === 'StatefulSet' && fewest > 0 && 2 * fewest <= total && { what: 'majorityLost', count: fewest, total },
+    kind === 'StatefulSet' &&
+      fewest > 0 &&
+      2 * fewest <= total &&
+      withCure({ what: 'majorityLost', workloadKey: workload.key, count: fewest, total }, observed, around),
     directories.length > 0 && { what: 'dataLost', detail: directories.join('`, `') },
     hasLeftDeadNode && workload.lost.some((pod) => volumesOf(pod, around).some(isOfOneNode)) && { what: 'volumeMoved' },
     refusingWebhook !== undefined && { what: 'podsRefused', name: refusingWebhook },
+    startWarning(workload, observed, around),
   ];
   return warnings.filter((each) => each !== false);
 }
@@ -93,7 +112,8 @@ export function namedOutages({ named }: Subject, services: Readonly<Record<strin
 export function rowOf(subject: Subject, judged: Omit<Judged, 'explanation'>, finding: DrillFinding): DrillWorkload {
   const warnings = [...judged.warnings, ...subject.warnings].map((each): DrillWarning => ({ text: textOf(each), finding: each }));
   const words = reportedWords(finding);
-  return { kind: subject.kind, name: `${subject.namespace}/${subject.name}`, ...judged, ...words, warnings, finding };
+  const idle = finding.what === 'noReplicas' && { isScaledToZero: true as const };
+  return { kind: subject.kind, name: `${subject.namespace}/${subject.name}`, ...judged, ...idle, ...words, warnings, finding };
 }
 
 const warns = ({ warnings }: DrillWorkload, what: DrillFinding['what']): number =>

@@ -10,6 +10,7 @@ export interface Service extends KubeObject {
   readonly spec: {
     readonly type?: string;
     readonly externalTrafficPolicy?: string;
+    readonly internalTrafficPolicy?: string;
     readonly publishNotReadyAddresses?: boolean;
     readonly selector?: Readonly<Record<string, string>>;
     readonly ports?: readonly { readonly port: number; readonly protocol?: string }[];
@@ -102,10 +103,24 @@ export const tcpPortsOf = ({ spec }: Service): number[] =>
   (spec.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ port }) => port);
 
 export interface Scalable extends KubeObject {
-  readonly spec: { readonly replicas?: number; readonly template: { readonly metadata?: Pick<KubeObject['metadata'], 'labels'> } };
+  readonly spec: {
+    readonly replicas?: number;
+    readonly strategy?: { readonly type?: string };
+    readonly template: { readonly metadata?: Pick<KubeObject['metadata'], 'labels'> };
+  };
   /** Only a DaemonSet has this. */
   readonly status?: { readonly desiredNumberScheduled?: number };
 }
+
+export interface Autoscaler extends KubeObject {
+  readonly spec: {
+    readonly scaleTargetRef: { readonly kind: string; readonly name: string };
+    readonly minReplicas?: number;
+    readonly maxReplicas: number;
+  };
+}
+
+export type Controller = Scalable & { readonly kind: string };
 
 /** Says why a Service isn't meant to serve visitors, if that's so. */
 export function whyNotVisitable(service: Service, workloads: readonly Scalable[], pods: readonly PodObject[]): DrillCause | undefined {

@@ -1,26 +1,18 @@
 /** Lists the workloads that get a row in the report, with what is known about them before any trial. */
 import type { DrillFinding } from '#lab';
 import { isPodTerminal } from '#rules';
-import { dnsPods, isMirrorPod, keyOf, type KubeObject, type PodObject } from '#diagnoses';
+import { dnsPods, isMirrorPod, keyOf, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { namedServices, type ConfigMap } from './named-services.ts';
 import { requireAnswer } from './reading.ts';
-import { isInstalledByLab, selects, type Routes, type Scalable } from './services.ts';
+import { podWarnings } from './remarks.ts';
+import { isInstalledByLab, selects, type Autoscaler, type Controller, type Routes, type Scalable } from './services.ts';
+import type { Volume } from './surroundings.ts';
 import { gatherWhy, type Lists } from './why.ts';
 import { byWorkload, isWorking, ownerKey, ownerOf, type Owner } from './workloads.ts';
 
 /** An autoscaler looks at its workload every 15 s. */
 const AUTOSCALER_MS = 20_000;
-
-interface Autoscaler extends KubeObject {
-  readonly spec: {
-    readonly scaleTargetRef: { readonly kind: string; readonly name: string };
-    readonly minReplicas?: number;
-    readonly maxReplicas: number;
-  };
-}
-
-export type Controller = Scalable & { readonly kind: string };
 
 export interface Subject extends Owner {
   /** Why no trial can measure it. */
@@ -40,8 +32,7 @@ export async function listControllers(copy: Copy): Promise<Controller[]> {
 }
 
 /** Holds each autoscaler at its minimum, where a workload is when traffic is low, and returns the minimums by workload. */
-export async function holdAutoscalers(copy: Copy): Promise<Map<string, number>> {
-  const autoscalers = await requireAnswer(copy, () => copy.list<Autoscaler>('HorizontalPodAutoscaler'));
+export async function holdAutoscalers(copy: Copy, autoscalers: readonly Autoscaler[]): Promise<Map<string, number>> {
   const minimums = new Map<string, number>();
   for (const autoscaler of autoscalers) {
     const { namespace = '', name } = autoscaler.metadata;
@@ -80,15 +71,17 @@ export async function listSubjects(
   copy: Copy,
   allPods: readonly PodObject[],
   { services }: Routes,
+  controllers: readonly Controller[],
   minimums: ReadonlyMap<string, number>,
 ): Promise<Subject[]> {
   const entries = new Set(copy.lab.visitors.record().visits.flatMap(({ backends }) => backends.map(({ address }) => address)));
   const { items } = await requireAnswer(copy, () => copy.request<{ items: ConfigMap[] }>('/api/v1/configmaps'));
   const configMaps = new Map(items.map((each) => [keyOf(each), each]));
   const servicesByKey = new Map(services.map((each) => [keyOf(each), each]));
+  const volumes = await requireAnswer(copy, () => copy.list<Volume>('PersistentVolume'));
   const lists: Lists = {};
   const subjects: Subject[] = [];
-  for (const { pods, wanted, ...owner } of candidatesOf(await listControllers(copy), allPods, entries)) {
+  for (const { pods, wanted, ...owner } of candidatesOf(controllers, allPods, entries)) {
     const working = pods.filter(isWorking);
     const unready = pods.find((pod) => !isWorking(pod));
     const asked = unready ? { ...owner, kind: 'Pod', name: unready.metadata.name } : owner;
@@ -99,7 +92,7 @@ export async function listSubjects(
       subjects.push({ ...owner, unmeasured: why ? { what: 'notRunning', why } : { what: idle }, warnings: [], named: [] });
       continue;
     }
-    const warnings: DrillFinding[] = [];
+    const warnings = podWarnings(pod, services, volumes);
     const minimum = minimums.get(ownerKey(owner));
     if (why) warnings.push({ what: 'partlyReady', count: working.length, total: wanted, why });
     if (minimum !== undefined) warnings.push({ what: 'autoscaled', count: working.length, total: minimum });

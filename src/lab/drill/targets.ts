@@ -153,7 +153,8 @@ export class Targets {
 
   #skip(target: Target, finding: DrillFinding): void {
     const isUnhealthy = finding.what === 'failsAlready';
-    const entry = { kind: kindOf(target), name: nameOf(target), reason: textOf(finding), isUnhealthy, finding };
+    const idle = finding.what === 'scaledToZero' && { isScaledToZero: true as const };
+    const entry = { kind: kindOf(target), name: nameOf(target), reason: textOf(finding), isUnhealthy, ...idle, finding };
     const isKnown = this.#unmeasured.some(
       ({ kind, name, reason }) => kind === entry.kind && name === entry.name && reason === entry.reason,
     );

@@ -1,6 +1,7 @@
 /** Tests whether pods can still be created while an admission webhook has no working pod, with dry runs of the existing pods. */
+import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 import { ignoreFailure } from '#stdlib';
-import { keyOf, type PodObject } from '#diagnoses';
+import { keyOf, type KubeObject, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { requireAnswer } from './reading.ts';
 import { selects, type Routes, type Service } from './services.ts';
@@ -15,11 +16,14 @@ const RETRY_MS = 35_000;
 export interface Webhook {
   readonly name: string;
   readonly service: Service;
+  /** Whether its `namespaceSelector` leaves out the namespace of its Service. */
+  readonly exemptsItself: boolean;
 }
 
 interface Configuration {
   readonly webhooks?: readonly {
     readonly name: string;
+    readonly namespaceSelector?: LabelSelector;
     readonly clientConfig: { readonly service?: { namespace: string; name: string } };
   }[];
 }
@@ -31,9 +35,11 @@ export async function listWebhooks(copy: Copy, { services }: Routes): Promise<We
   const found: Webhook[] = [];
   for (const path of CONFIGURATIONS) {
     const { items } = await requireAnswer(copy, () => copy.request<{ items: Configuration[] }>(path));
-    for (const { name, clientConfig } of items.flatMap(({ webhooks = [] }) => webhooks)) {
+    for (const { name, clientConfig, namespaceSelector = {} } of items.flatMap(({ webhooks = [] }) => webhooks)) {
       const service = services.find((each) => clientConfig.service && keyOf(each) === keyOf({ metadata: clientConfig.service }));
-      if (service) found.push({ name, service });
+      if (!service) continue;
+      const { metadata } = await requireAnswer(copy, () => copy.request<KubeObject>(`/api/v1/namespaces/${service.metadata.namespace}`));
+      found.push({ name, service, exemptsItself: !selectorFromLabelSelector(namespaceSelector).matches(metadata.labels) });
     }
   }
   return found;

@@ -27,6 +27,9 @@ export interface Workload extends Owner {
   /** How many of its pods are serving, and the fewest that were. */
   serving: number;
   fewest: number;
+  /** When the first of its original pods was evicted, and when the last one stopped serving. */
+  firstEvictedMs?: number;
+  lastStoppedMs?: number;
 }
 
 /** Whether a pod belongs to its node, so that nothing would replace it on another. */
@@ -63,6 +66,8 @@ export const isOn = (nodes: readonly string[], pod: PodObject): boolean => nodes
 export class Workloads {
   readonly all: readonly Workload[];
   readonly #deadNodes: readonly string[];
+  /** The UIDs of the pods that were working before the trial. */
+  readonly #originals: ReadonlySet<string | undefined>;
   /** Jobs that have had their replacement. Their pods may finish and be deleted afterward. */
   readonly #finished = new Set<Workload>();
   /** All pods are counted whenever one changes, so the others' keys are kept. */
@@ -75,6 +80,7 @@ export class Workloads {
   constructor(pods: readonly PodObject[], nodes: readonly string[], action: DrillAction) {
     const isOff = action === 'power-off';
     this.#deadNodes = isOff ? nodes : [];
+    this.#originals = new Set(pods.filter(isWorking).map(({ metadata }) => metadata.uid));
     this.all = [...byWorkload(pods.filter((pod) => isWorking(pod) && !isMirrorPod(pod)))].map(([key, before]) => ({
       ...ownerOf(before[0]!),
       key,
@@ -100,6 +106,9 @@ export class Workloads {
       workload.fewest = Math.min(workload.fewest, workload.serving);
       if (workload.serving === 0) workload.outages.open(nowMs);
       else workload.outages.close(nowMs);
+      const originals = own.filter((pod) => this.#originals.has(pod.metadata.uid));
+      if (originals.filter(isWorking).length < workload.before.length) workload.firstEvictedMs ??= nowMs;
+      if (!originals.some((pod) => isPodReady(pod))) workload.lastStoppedMs ??= nowMs;
     }
   }
 

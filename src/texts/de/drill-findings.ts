@@ -54,7 +54,7 @@ export const drillFindings: Catalogue['drillFindings'] = {
     summary: 'Einige Besuche schlagen fehl, bis der Node NotReady ist',
     cause: (_name, machine) =>
       `Die Pods auf \`${machine}\` erhalten weiter Anfragen, bis ihr Node als NotReady markiert ist. Erst dann werden sie aus den Endpoints entfernt.`,
-    cure: 'Lass Clients oder einen Proxy fehlgeschlagene Anfragen wiederholen. Mit mehr Replikas auf anderen Nodes ist der Anteil kleiner.',
+    cure: 'Lass Clients oder einen Proxy fehlgeschlagene Anfragen wiederholen.',
   },
   evictionWait: {
     summary: 'Die Pods werden erst nach ihrer Räumung ersetzt',
@@ -186,6 +186,26 @@ export const drillFindings: Catalogue['drillFindings'] = {
       `Ein späterer Drain räumt die letzten bereiten Pods von \`${name}\`, weil die früheren Ersatz-Pods noch nicht bereit sind oder auf demselben Node laufen.`,
     cure: 'Füge ein PodDisruptionBudget mit `maxUnavailable: 1` hinzu, damit jede Räumung auf den vorigen Ersatz wartet.',
   },
+  wideBudget: {
+    summary: (name, _machine, detail) => `Das PodDisruptionBudget \`${detail}\` schützt \`${name}\` nicht`,
+    cause: (name, _machine, detail) =>
+      `Das PodDisruptionBudget \`${detail}\` schützt \`${name}\` nicht, weil es auch Pods anderer Workloads zählt. Deshalb werden alle Pods von \`${name}\` geräumt, bevor ein Ersatz bereit ist.`,
+    cure: 'Schränke den Selector des Budgets auf diesen Workload ein.',
+  },
+  uncountedPod: {
+    summary: (name, _machine, detail) => `Das PodDisruptionBudget \`${detail}\` kann den Pod \`${name}\` nicht zählen`,
+    cause: (name, _machine, detail) =>
+      `Das PodDisruptionBudget \`${detail}\` wählt auch den Pod \`${name}\` aus, dessen Owner keine Replika-Zahl hat, wie ein Job oder ein DaemonSet. Kubernetes kann das Budget deshalb nicht berechnen und erlaubt keine Räumung.`,
+    cure: (name, _machine, detail) =>
+      `Schränke den Selector von \`${detail}\` ein oder ändere die Labels im Pod-Template des Owners, damit das Budget \`${name}\` nicht mehr auswählt.`,
+  },
+  onePodService: {
+    summary: (name, _machine, detail) => `Der Service \`${name}\` wählt nur den Pod \`${detail}\` aus`,
+    cause: (name, _machine, detail) =>
+      `Der Service \`${name}\` wählt nur einen Pod aus, \`${detail}\`. Er fällt deshalb mit diesem Pod aus, obwohl die anderen weiterlaufen.`,
+    cure: (name) =>
+      `Mehr Replikas helfen nicht. Lass \`${name}\` ein Label auswählen, das bei einem Failover zu einem anderen Pod wechselt, oder alle Pods, wenn jeder antworten kann.`,
+  },
   slowStart: {
     summary: (name) => `Der neue Pod von \`${name}\` wird nur langsam bereit`,
     cause: (name, _machine, _detail, count) => `Der Ersatz für den geräumten Pod von \`${name}\` braucht ${count} s, bis er bereit ist.`,
@@ -309,7 +329,7 @@ export const drillFindings: Catalogue['drillFindings'] = {
   },
   majorityLost: {
     summary: (_name, _machine, _detail, count, total) =>
-      `Er fällt auf ${count} von ${total} Pods. Wenn seine Member eine Mehrheit brauchen, ist das ein Ausfall. Gib jedem einen eigenen Node und allen ein PodDisruptionBudget mit \`maxUnavailable: 1\`.`,
+      `Er fällt auf ${count} von ${total} Pods. Wenn seine Member eine Mehrheit brauchen, ist das ein Ausfall.`,
   },
   dataLost: {
     summary: (_name, _machine, detail) => `Ein Ersatz-Pod startet ohne die Dateien in \`${detail}\`, denn das ist ein \`emptyDir\`-Volume.`,
@@ -326,6 +346,40 @@ export const drillFindings: Catalogue['drillFindings'] = {
   },
   namedDown: {
     summary: (name) => `Er nennt den Service \`${name}\`, der ausgefallen bleibt.`,
+  },
+  hostPathData: {
+    summary: (_name, _machine, detail) =>
+      `Seine Daten in \`${detail}\` bleiben auf dem Node zurück, denn das ist ein \`hostPath\`-Volume. Einem Ersatz oder einer Replika auf einem anderen Node fehlen sie.`,
+  },
+  localTraffic: {
+    summary: (_name, _machine, detail) =>
+      `Sein Service \`${detail}\` hat \`internalTrafficPolicy: Local\`. Clients auf einem Node ohne einen seiner Pods erhalten deshalb keine Antwort. Das misst der Test nicht.`,
+  },
+  quickStart: {
+    summary: (_name, _machine, _detail, count) =>
+      `Er hat vielleicht nur überlebt, weil Pods hier schnell starten. Kein PodDisruptionBudget schützt ihn, ein Start von mehr als ${count} s könnte also ein Ausfall sein.`,
+  },
+  unprobedStart: {
+    summary:
+      'Er hat vielleicht nur überlebt, weil Pods hier schnell starten. Ohne Readiness-Probe zählt sein PodDisruptionBudget auch einen Pod, der noch nicht antwortet.',
+  },
+  externalTraffic: {
+    summary:
+      'Seine `externalTrafficPolicy: Local` wurde nicht getestet, weil die Besucher aus dem Cluster kommen. Ein Node ohne bereiten Pod verwirft Anfragen von außen.',
+  },
+  idleBudget: {
+    summary: 'Es wählt keinen Pod aus und schützt deshalb nichts. Prüfe Selector und Namespace.',
+  },
+  budgetOfJob: {
+    summary: (name, _machine, detail) =>
+      `Es wählt auch die Pods des ${detail}s \`${name}\` aus. Diese kann es nicht zählen und erlaubt keine Räumung, solange es einen gibt. Schränke den Selector ein.`,
+  },
+  jobNotTried: {
+    summary: 'Er wurde nicht getestet, weil Jobs kein Ergebnis erhalten.',
+  },
+  jobWithoutRetry: {
+    summary:
+      'Er wurde nicht getestet, weil Jobs kein Ergebnis erhalten. Mit `backoffLimit: 0` lässt eine Räumung oder ein verlorener Node einen Lauf endgültig scheitern.',
   },
   externalName: {
     summary: 'Das ist ein ExternalName-Service, der keine Pods hat.',

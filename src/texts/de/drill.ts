@@ -119,7 +119,7 @@ export const drill: Catalogue['drill'] = {
     created: (duration) => `Nach ${duration} erstellt. Am Ende des Versuchs:`,
   },
   unmeasured: 'Nicht gemessen',
-  notes: 'Wie gemessen wurde',
+  notes: 'Hinweise',
   limits:
     'Der Test prüft die Pods nur dort, wo sie gerade laufen. Ein Rollout kann das Ergebnis also ändern. Den Code deiner Anwendung führt er nicht aus, und er erkennt daher nicht, ob die Pods einer Datenbank ihre Daten replizieren.',
   watch: {

@@ -213,6 +213,8 @@ export const failures: Catalogue['failures'] = {
       `Der Autoscaler \`${name}\` kann die Auslastung nicht berechnen, weil der Container \`${container}\` keinen Request für \`${resource}\` hat. Ergänze ihn im Pod-Template.`,
     noMetricsApi: (name) =>
       `Der Autoscaler \`${name}\` bekommt keine Metriken, weil die Metrics-API nicht verfügbar ist. Prüfe, ob metrics-server installiert und bereit ist.`,
+    uncounted: (name, pod) =>
+      `Das PodDisruptionBudget \`${name}\` erlaubt keine Eviction, weil es den Pod \`${pod}\` auswählt, dessen Owner keine Replika-Zahl hat. Schränke den Selector des Budgets ein.`,
     noEviction: (name, desired, healthy) =>
       `Das PodDisruptionBudget \`${name}\` erlaubt keine Eviction, weil es ${desired} ${desired === 1 ? 'bereiten Pod' : 'bereite Pods'} braucht und ${healthy} hat. Für eine Eviction müssen mehr Pods bereit sein, als das Budget vorschreibt.`,
   },

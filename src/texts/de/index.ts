@@ -11,6 +11,7 @@ import { dock } from './dock.ts';
 import { downloads } from './downloads.ts';
 import { drill } from './drill.ts';
 import { drillFindings } from './drill-findings.ts';
+import { drillRemedies } from './drill-remedies.ts';
 import { editor } from './editor.ts';
 import { embed } from './embed.ts';
 import { exam } from './exam.ts';
@@ -72,6 +73,7 @@ export const de: Catalogue = {
   downloads,
   drill,
   drillFindings,
+  drillRemedies,
   editor,
   dock,
   embed,

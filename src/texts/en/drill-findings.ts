@@ -1,4 +1,7 @@
-/** What a drill found: a summary and, if something failed, its cause and the usual cure. All texts take the same arguments. */
+/**
+ * What a drill found: a summary and, if something failed, its cause and the usual cure. All texts take the same arguments. A finding's
+ * remedies, from drill-remedies.ts, replace the usual cure.
+ */
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 
@@ -55,7 +58,7 @@ export const english = {
     summary: 'Some visits fail until the node is NotReady',
     cause: (_name: string, machine: string) =>
       `The pods on \`${machine}\` keep receiving requests until their node is marked NotReady, because only then are they removed from the endpoints.`,
-    cure: 'Let clients or a proxy retry failed requests. With more replicas on other nodes, a smaller share fails.',
+    cure: 'Let clients or a proxy retry failed requests.',
   },
   evictionWait: {
     summary: 'Its pods are replaced only after their eviction',
@@ -187,6 +190,26 @@ export const english = {
       `A later drain evicts the last ready \`${name}\` pods, because the earlier replacements aren’t ready yet or went to that same node.`,
     cure: 'Add a PodDisruptionBudget with `maxUnavailable: 1`, so that each eviction waits for the previous replacement.',
   },
+  wideBudget: {
+    summary: (name: string, _machine: string, detail: string) => `The PodDisruptionBudget \`${detail}\` doesn’t protect \`${name}\``,
+    cause: (name: string, _machine: string, detail: string) =>
+      `The PodDisruptionBudget \`${detail}\` doesn’t protect \`${name}\`, because other workloads’ pods count toward it. So draining evicts every \`${name}\` pod before a replacement is ready.`,
+    cure: 'Narrow the budget’s selector to this workload.',
+  },
+  uncountedPod: {
+    summary: (name: string, _machine: string, detail: string) => `The PodDisruptionBudget \`${detail}\` can’t count the pod \`${name}\``,
+    cause: (name: string, _machine: string, detail: string) =>
+      `The PodDisruptionBudget \`${detail}\` also selects the pod \`${name}\`, whose owner has no number of replicas, as with a Job or a DaemonSet. So Kubernetes can’t work out the budget, and allows no eviction.`,
+    cure: (name: string, _machine: string, detail: string) =>
+      `Narrow the selector of \`${detail}\`, or change the labels in the owner’s pod template, so that the budget no longer selects \`${name}\`.`,
+  },
+  onePodService: {
+    summary: (name: string, _machine: string, detail: string) => `The Service \`${name}\` selects only the pod \`${detail}\``,
+    cause: (name: string, _machine: string, detail: string) =>
+      `The Service \`${name}\` selects only one pod, \`${detail}\`, so it fails with that pod although the others keep running.`,
+    cure: (name: string) =>
+      `More replicas won’t help. Let \`${name}\` select a label that a failover moves to another pod, or all pods if any of them can serve.`,
+  },
   slowStart: {
     summary: (name: string) => `The new \`${name}\` pod is slow to become ready`,
     cause: (name: string, _machine: string, _detail: string, count: number) =>
@@ -314,7 +337,7 @@ export const english = {
   },
   majorityLost: {
     summary: (_name: string, _machine: string, _detail: string, count: number, total: number) =>
-      `It drops to ${count} of ${total} pods. If its members need a majority, that’s an outage. Give each member its own node, and add a PodDisruptionBudget with \`maxUnavailable: 1\`.`,
+      `It drops to ${count} of ${total} pods. If its members need a majority, that’s an outage.`,
   },
   dataLost: {
     summary: (_name: string, _machine: string, detail: string) =>
@@ -332,6 +355,39 @@ export const english = {
   },
   namedDown: {
     summary: (name: string) => `It names the Service \`${name}\`, which stays down.`,
+  },
+  hostPathData: {
+    summary: (_name: string, _machine: string, detail: string) =>
+      `Its data in \`${detail}\` stays behind on its node, because that’s a \`hostPath\` volume. A replacement or a replica on another node doesn’t have it.`,
+  },
+  localTraffic: {
+    summary: (_name: string, _machine: string, detail: string) =>
+      `Its Service \`${detail}\` has \`internalTrafficPolicy: Local\`, so clients on a node without one of its pods get nothing. The drill doesn’t measure that.`,
+  },
+  quickStart: {
+    summary: (_name: string, _machine: string, _detail: string, count: number) =>
+      `It may have survived only because pods start quickly here. No PodDisruptionBudget protects it, so a start slower than ${count} s could be an outage.`,
+  },
+  unprobedStart: {
+    summary:
+      'It may have survived only because pods start quickly here. Without a readiness probe, its PodDisruptionBudget counts a pod that isn’t serving yet.',
+  },
+  externalTraffic: {
+    summary:
+      'Its `externalTrafficPolicy: Local` wasn’t tried, because visitors come from inside the cluster. A node without a ready pod drops requests from outside.',
+  },
+  idleBudget: {
+    summary: 'It selects no pod, so it protects nothing. Check its selector and its namespace.',
+  },
+  budgetOfJob: {
+    summary: (name: string, _machine: string, detail: string) =>
+      `It also selects the pods of the ${detail} \`${name}\`. It can’t count those, so it allows no eviction while one exists. Narrow its selector.`,
+  },
+  jobNotTried: {
+    summary: 'It wasn’t tried, because Jobs get no verdict.',
+  },
+  jobWithoutRetry: {
+    summary: 'It wasn’t tried, because Jobs get no verdict. With `backoffLimit: 0`, one eviction or lost node fails a run permanently.',
   },
   externalName: {
     summary: 'It’s an ExternalName Service, which has no pods.',

@@ -119,7 +119,7 @@ export const english = {
     created: (duration: string) => `Created after ${duration}. At the end of the trial:`,
   },
   unmeasured: 'Not measured',
-  notes: 'How it was measured',
+  notes: 'Notes',
   limits:
     'The test tries the pods only where they are now, so a rollout can change the result. It doesn’t run your application’s own code, so it can’t tell whether a database’s pods replicate their data.',
   watch: {

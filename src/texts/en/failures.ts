@@ -219,6 +219,8 @@ export const english = {
       `The autoscaler \`${name}\` can’t calculate utilization because the container \`${container}\` has no \`${resource}\` request. Add one to the pod template.`,
     noMetricsApi: (name: string) =>
       `The autoscaler \`${name}\` can’t get metrics because the metrics API isn’t available. Check that metrics-server is installed and ready.`,
+    uncounted: (name: string, pod: string) =>
+      `The PodDisruptionBudget \`${name}\` allows no eviction because it selects the pod \`${pod}\`, whose owner has no number of replicas. Narrow the budget’s selector.`,
     noEviction: (name: string, desired: number, healthy: number) =>
       `The PodDisruptionBudget \`${name}\` allows no eviction because it requires ${desired} ready ${desired === 1 ? 'pod' : 'pods'} and has ${healthy}. An eviction needs more ready pods than the budget requires.`,
   },

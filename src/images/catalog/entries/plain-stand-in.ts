@@ -45,6 +45,9 @@ const standIn: Program = async (process) => {
   return 0;
 };
 
+/** Stands in for the `sleep` of an init container or a hook. */
+const sleep: Program = ({ clock, argv }) => new Promise((resolve) => clock.after(1_000 * Number(argv[0]), () => resolve(0)));
+
 export const plainStandIn: CatalogImage = {
   repository: 'tabernetes.example/stand-in',
   releases: [{ version: 'v1.0.0', tags: ['v1.0.0'] }],
@@ -52,5 +55,5 @@ export const plainStandIn: CatalogImage = {
   entrypoint: ['/stand-in'],
   uid: 65532,
   usage: { cpuMillis: 0, memoryBytes: 1_048_576 },
-  programs: { '/stand-in': standIn },
+  programs: { '/stand-in': standIn, '/sleep': sleep },
 };

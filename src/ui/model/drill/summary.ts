@@ -37,8 +37,9 @@ function reservation({ trials, workloads, unmeasured }: DrillState): string {
   if (trials.some(({ blocked }) => blocked)) return texts.blocked;
   if (trials.some(({ selfHealing }) => selfHealing.outcome === 'down')) return texts.unhealed;
   if (unmeasured.some(({ isUnhealthy }) => isUnhealthy)) return texts.unhealthy;
-  const lacksRow = workloads.some(({ verdict }) => verdict === 'unmeasured');
-  return unmeasured.length > 0 || lacksRow || trials.some(({ dns }) => dns === null) ? texts.unmeasured : texts.none;
+  const lacksRow = workloads.some(({ verdict, isScaledToZero }) => verdict === 'unmeasured' && !isScaledToZero);
+  const lacksTarget = unmeasured.some(({ isScaledToZero }) => !isScaledToZero);
+  return lacksTarget || lacksRow || trials.some(({ dns }) => dns === null) ? texts.unmeasured : texts.none;
 }
 
 export function drillHeadline(drill: DrillState): string {

@@ -112,6 +112,15 @@ const webhook = (operations: string, resources: string, failurePolicy: string): 
   };
   return `echo '${JSON.stringify(object)}' | sed "s|BUNDLE|$(base64 -w0 crt)|" | kubectl apply -f -`;
 };
+const MIGRATION = {
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: { name: 'migrate' },
+  spec: {
+    template: { spec: { nodeName: 'worker-2', restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox', command: ['true'] }] } },
+  },
+};
+const POD_ON_FIRST = "kubectl get pods --field-selector spec.nodeName=worker-1 -o 'jsonpath={.items[0].metadata.name}'";
 const cpus = (cpu: number) => ({ resources: { requests: { cpu } } });
 /** It's on the other node, and ready only while `web` responds. */
 const FRONT = workload(
@@ -282,6 +291,29 @@ export const CURE_CASES = {
   onlyPodEvicted: { ...DRAIN, design: [web(1)], cure: [...TWO, ONE_AT_A_TIME] },
   evictedTogether: { ...DRAIN, design: [web(2)], cure: [...TWO, ONE_AT_A_TIME] },
   drainedInTurn: { action: 'rolling-drain', isSpread: true, design: [web(2, spread(), slow(40))], cure: [ONE_AT_A_TIME] },
+  wideBudget: {
+    action: 'rolling-drain',
+    isSpread: true,
+    design: [
+      web(2, spread(), slow(40)),
+      workload('Deployment', 'queue', { replicas: 2 }),
+      budget('web', { selector: {}, minAvailable: 0 }),
+    ],
+    cure: [ONE_AT_A_TIME],
+  },
+  uncountedPod: {
+    ...DRAIN,
+    isSpread: true,
+    design: [web(2, spread()), MIGRATION, budget('web', { selector: {}, maxUnavailable: 1 })],
+    cure: [ONE_AT_A_TIME],
+  },
+  onePodService: {
+    ...OFF,
+    isSpread: true,
+    design: [members(2), 'sleep 15', `kubectl set selector service web statefulset.kubernetes.io/pod-name=$(${POD_ON_FIRST})`],
+    cure: ['kubectl set selector service web app=web'],
+    isCured: survives,
+  },
   slowStart: { action: 'drain', isSpread: true, design: [web(2, spread(), slow(60))], cure: TWO, isCured: isFaster },
   abruptHandover: {
     ...DRAIN,

@@ -38,7 +38,7 @@ test.each(sampleOf(Object.entries<CureCase>(CURE_CASES), ONE_IN))('the cure for 
   const machines = action === 'rolling-drain' ? undefined : [machine];
   const runTrial = async (): Promise<DrillTrial> => (await student.lab.drill({ actions: [action], machines, limitSeconds })).trials[0]!;
   const before = await runTrial();
-  expect(causesOf(before)).toContain(cause);
+  expect(causesOf(before), before.cause ?? before.summary).toContain(cause);
   expect(isCured(before, before), 'the design is cured from the start').toBe(false);
   await follow(student, cure);
   const after = await runTrial();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PodSpec } from '#api';
 import { podSpecOf } from '../../../../src/command/drill/selection.ts';
-import { portWarnings, withStandIns } from '../../../../src/command/drill/stand-ins.ts';
+import { droppedWarnings, portWarnings, startSecondsOf, withStandIns } from '../../../../src/command/drill/stand-ins.ts';
 import { deployment, manifests, object, service } from './objects.ts';
 
 const SERVICES = manifests(
@@ -22,6 +22,20 @@ test("a container opens its Services' ports, and keeps its delays, its pause and
   });
   expect(containers[0]!.readinessProbe).toEqual({ tcpSocket: { port: 65_001 }, initialDelaySeconds: 120 });
   expect(initContainers![0]!.env).toEqual([]);
+});
+
+test('init containers and hooks keep their sleep, and a warning names the rest', () => {
+  const document = deployment(
+    'web',
+    `initContainers: [{name: wait, command: [sleep, 1m]}, {name: migrate}, {name: proxy, restartPolicy: Always, command: [sleep, 1h]}],
+    containers: [{name: web, lifecycle: {postStart: {exec: {command: [sh, -c, "sleep 40; warm"]}}, preStop: {httpGet: {port: 80}}}}]`,
+  );
+  expect(startSecondsOf(specOf(document))).toBe(100);
+  expect(droppedWarnings(manifests(document)[0]!)).toEqual([
+    expect.stringMatching(
+      /no time for the init container `migrate`, and only 40 s for the `postStart` hook of `web`, and no time for the `preStop`/,
+    ),
+  ]);
 });
 
 test("a CronJob's container ends at once", () => {

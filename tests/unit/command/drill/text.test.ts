@@ -45,6 +45,14 @@ test('a Service that keeps failing in part is named, and an incomplete drill has
   expect(linesOf([row('a/web', 'survives', 0)], {}, { error: 'A Secret is missing.' }).at(-1)).toMatch(/^Incomplete/);
 });
 
+test('a pass counts its remarks, and a workload that is scaled to zero is no concern', () => {
+  const workloads = [
+    row('a/ui', 'survives', 0, { warnings: ['It loses /data.'] }),
+    row('a/old', 'unmeasured', 0, { isScaledToZero: true }),
+  ];
+  expect(linesOf(workloads).at(-1)).toMatch(/^Passed 1 trial: every workload survives. The report has 1 remark\./);
+});
+
 test('puts the result under a long name', () => {
   const lines = linesOf([row(`${'a'.repeat(63)}/${'b'.repeat(63)}`, 'survives', 49)]);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);

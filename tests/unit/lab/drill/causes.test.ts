@@ -76,6 +76,7 @@ test.each<[string, Scene, object?]>([
   ['slowTermination', { action: 'drain', after: [pod('web-1', 'lost', { isDeleted: true })], drainError: '' }],
   ['drainFailed', { action: 'drain', drainError: 'error: forbidden' }, { detail: 'error: forbidden' }],
   ['onlyApiServer', { machines: SERVERS.slice(0, 1), changes: DOWN }],
+  ['onlyApiServer', { machines: [SERVERS[0]!, machine('second')], changes: DOWN }, { remedies: [{ what: 'repairApiServers' }] }],
   ['quorumLost', { machines: SERVERS.slice(0, 2), changes: DOWN }, { count: 1, total: 2 }],
   ['onlyLoadBalancer', { machines: [...SERVERS, machine('balancer', 'haproxy')], machineNames: ['balancer'], changes: DOWN }],
   ['webhookDown', { machines: SERVERS, changes: DOWN, changesError: WEBHOOK }, { name: 'check.example.com' }],

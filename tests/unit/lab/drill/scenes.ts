@@ -88,5 +88,18 @@ export function observe({ action = 'power-off', before = [ONLY], after = [NEW], 
     ...rest,
   };
   const services = [{ metadata: { namespace: 'default', name: 'web' }, spec: { selector: { app: 'web' } } }];
-  return [observed, { services, ingresses: [], budgets: [], volumes: [], warnings: [], ...around } as Surroundings] as const;
+  return [
+    observed,
+    {
+      services,
+      ingresses: [],
+      budgets: [],
+      volumes: [],
+      warnings: [],
+      controllers: [],
+      autoscalers: [],
+      webhooks: [],
+      ...around,
+    } as Surroundings,
+  ] as const;
 }

@@ -1,4 +1,4 @@
-<!-- A list of Services and Ingresses, each with what the drill has to say about it. -->
+<!-- A list of objects, such as Services, each with what the drill has to say about it. -->
 <script lang="ts">
   import type { Unmeasured } from '#lab';
   import { wordFinding } from '#diagnoses';

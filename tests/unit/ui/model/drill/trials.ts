@@ -82,7 +82,7 @@ export function workloadOf(
 }
 
 export const SHOP_WORKLOADS: readonly DrillWorkload[] = [
-  workloadOf('cart', 'down', 600, LOCAL_VOLUME, { what: 'blocksDrain', machine: 'worker-2' }),
+  workloadOf('cart', 'down', 600, LOCAL_VOLUME, { what: 'blocksDrain', machine: 'worker-2' }, { what: 'quickStart', count: 32 }),
   workloadOf('reports', 'unmeasured', 0, { what: 'noReplicas' }),
   workloadOf('shop', 'survives', 52, { what: 'untilNotReady' }, { what: 'namedOutage', name: 'default/cart', count: 600 }),
 ];

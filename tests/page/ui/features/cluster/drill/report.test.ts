@@ -16,6 +16,7 @@ const START = {
   snapshot: {},
   targets: [{ name: 'shop' }],
   unmeasured: [{ kind: 'Service', name: 'default/syslog', finding: { what: 'noTcpPort' } }],
+  notes: [{ kind: 'CronJob', name: 'default/export', finding: { what: 'jobWithoutRetry' } }],
 } as unknown as DrillStart;
 
 let tab: RecordedPage;
@@ -77,6 +78,7 @@ test.each(SIZES.map((size, at) => ({ ...size, lang: at === 0 ? 'en' : 'de' })))(
     await tab.page.locator('.drawing').waitFor();
     expect(await headline()).toMatch(/^(Two single points of failure|Zwei Single Points of Failure): worker-2 (and|und) lb-1$/);
     await hearsOnce(tab.page, await headline());
+    await shows(/CronJob default\/export: (It wasn’t tried|Er wurde nicht getestet).*backoffLimit: 0/);
     expect(await tab.page.locator('.finding .kind-chip').allInnerTexts()).toEqual(expect.arrayContaining(['cart', 'worker-2']));
     expect(await tab.page.locator('.drill, .trials, .workloads, .line > *, .finding, .machine').evaluateAll(tooWide)).toEqual([]);
     // In a table, the results' labels are only for screen readers.
