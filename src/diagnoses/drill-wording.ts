@@ -44,7 +44,9 @@ function wordRemedy({ what, name = '', detail = '' }: DrillRemedy): string {
 }
 
 export function wordFinding(finding: DrillFinding): FindingWords {
-  const { what, name = '', machine = '', detail = '', count = 0, total = 0, why } = finding;
+  const { what, name = '', machine = '', count = 0, total = 0, why } = finding;
+  // The grades that 1.0.0 stored have backticks between a list's items.
+  const detail = (finding.detail ?? '').replaceAll('`, `', ', ');
   const remedies = (finding.remedies ?? []).map(wordRemedy);
   const texts: { readonly summary: Text; readonly cause?: Text; readonly cure?: Text } = drillFindingTexts()[what];
   const word = (text: Text): string => (typeof text === 'string' ? text : text(name, machine, detail, count, total));

@@ -23,7 +23,7 @@ export function explainBlocking(left: readonly PodObject[], observed: Observed, 
     const budgets = budgetsOf(pod, around);
     const [budget] = budgets;
     const name = workloadNameOf(pod);
-    if (budgets.length > 1) return { what: 'twoBudgets', name, detail: budgets.map(({ metadata }) => metadata.name).join('`, `') };
+    if (budgets.length > 1) return { what: 'twoBudgets', name, detail: budgets.map(({ metadata }) => metadata.name).join(', ') };
     if (!budget) continue;
     const workloadKey = workloadKeyOf(pod);
     const { minAvailable, maxUnavailable } = budget.spec;

@@ -49,7 +49,7 @@ function explainWiped(workload: Workload, observed: Observed, around: Surroundin
   if (observed.visits.some((visit) => kindOf(visit.target) === 'Ingress' && isEntryOf(visit, workload)))
     return { ...facts, what: 'onlyIngressController' };
   if (kind === 'DaemonSet') return { ...facts, what: 'onlyNode' };
-  if (isPinned(pod, observed)) return { ...facts, what: 'pinned', detail: nodeRulesOf(pod).join('`, `') };
+  if (isPinned(pod, observed)) return { ...facts, what: 'pinned', detail: nodeRulesOf(pod).join(', ') };
   const hasOwnDisk = volumesOf(pod, around).some(isOfOneNode);
   if (before.length === 1 && hasOwnDisk && kind !== 'StatefulSet') return { ...facts, what: 'onlyPodWithDisk' };
   if (action === 'power-off') return { ...facts, what: before.length === 1 ? 'onlyPod' : 'allPods', count: before.length };

@@ -46,7 +46,7 @@ export function explainControlPlanePause({ before, machineNames, changes, change
     ...(machineNames.includes(etcdLeader(before.machines)?.machine ?? '') ? ['etcd'] : []),
     ...LEADER_COMPONENTS.filter((name) => isActive(lost, name)),
   ];
-  if (led.length > 0) return { what: 'leaderElection', detail: led.join('`, `') };
+  if (led.length > 0) return { what: 'leaderElection', detail: led.join(', ') };
   const endpoint = apiEndpoint(before.machines);
   return { what: endpoint?.isVirtual && endpoint.holders.some((holder) => lost.includes(holder)) ? 'addressMoves' : 'failover' };
 }

@@ -72,7 +72,7 @@ export function explainMissing(workload: Workload, observed: Observed, around: S
     const isVolumeTheCause = blamesVolume || hasLostItsNode || !obstacle;
     if (tied && isVolumeTheCause) return { ...facts, what: isLocal ? 'localVolume' : 'zonalVolume', volume, ask };
     const isSelectorTheCause = !obstacle && hasSchedulerReason(reasons, 'nodeSelector');
-    const detail = isSelectorTheCause && nodeRulesOf(replacement).join('`, `');
+    const detail = isSelectorTheCause && nodeRulesOf(replacement).join(', ');
     if (detail) return { ...facts, what: 'nodeSelector', detail, ask };
     return { ...facts, what: obstacle ?? 'noOtherNode', ask };
   }

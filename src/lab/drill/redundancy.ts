@@ -69,7 +69,7 @@ export function spreadRemedies({ pod, observed }: Case, areTogether: boolean): D
 /** Says what more replicas would do to the workload's data. */
 export function dataCautions({ workload, pod, around }: Case): DrillRemedy[] {
   const paths = separatePathsOf(pod, around);
-  if (paths.length > 0) return [{ what: 'separateData', detail: paths.join('`, `') }];
+  if (paths.length > 0) return [{ what: 'separateData', detail: paths.join(', ') }];
   if (commonVolumesOf(pod, around).length > 0) return [{ what: 'commonData' }];
   // A database can run without any volume.
   return isSystemObject(workload) ? [] : [{ what: 'possibleData' }];
@@ -81,7 +81,7 @@ function replicaRemedies(given: Case): DrillRemedy[] {
     namespace === workload.namespace && kind === workload.kind && name === workload.name;
   const autoscaler = around.autoscalers.find(({ metadata, spec }) => isOwn(metadata, spec.scaleTargetRef.kind, spec.scaleTargetRef.name));
   const controller = around.controllers.find(({ metadata, kind }) => isOwn(metadata, kind, metadata.name));
-  const detail = autoscaler?.spec.maxReplicas === 1 ? 'minReplicas: 2`, `maxReplicas: 2' : 'minReplicas: 2';
+  const detail = autoscaler?.spec.maxReplicas === 1 ? 'minReplicas: 2, maxReplicas: 2' : 'minReplicas: 2';
   const remedies: DrillRemedy[] = [autoscaler ? { what: 'raiseMinimum', name: autoscaler.metadata.name, detail } : { what: 'addReplica' }];
   remedies.push(...spreadRemedies(given, false));
   if (controller?.spec.strategy?.type === 'Recreate') remedies.push({ what: 'mayBeSingleton' });
@@ -93,7 +93,7 @@ function replicaRemedies(given: Case): DrillRemedy[] {
 /** A pod is often pinned because its data is on that node. */
 export function unpinRemedies({ pod, around }: Case, what: 'widenSelector' | 'removeNodeName'): DrillRemedy[] {
   const paths = hostPathsOf(pod, around);
-  return paths.length > 0 ? [{ what: 'moveHostPath', detail: paths.join('`, `') }, { what }] : [{ what }];
+  return paths.length > 0 ? [{ what: 'moveHostPath', detail: paths.join(', ') }, { what }] : [{ what }];
 }
 
 /** What it takes to have a ready pod on another machine. It's empty if the workload has one. */
@@ -120,7 +120,7 @@ export function budgetRemedies(given: Case, tooMany = Math.max(2, replicasOf(giv
   const { pods } = observed.before;
   const budgets = budgetsOf(pod, around);
   const [budget] = budgets;
-  if (budgets.length > 1) return [{ what: 'oneBudget', detail: budgets.map(({ metadata }) => metadata.name).join('`, `') }];
+  if (budgets.length > 1) return [{ what: 'oneBudget', detail: budgets.map(({ metadata }) => metadata.name).join(', ') }];
   if (!budget) {
     const idle = around.budgets.filter((each) => !pods.some((other) => covers(each, other)));
     const misplaced = idle.find((each) => covers(each, { metadata: { ...pod.metadata, namespace: each.metadata.namespace } }));

@@ -83,7 +83,7 @@ export function podWarnings(pod: PodObject, services: readonly Service[], volume
   const warnings: DrillFinding[] = [];
   const paths = hostPathsOf(pod, { volumes });
   const local = services.filter((service) => service.spec.internalTrafficPolicy === 'Local' && selects(service, pod));
-  if (paths.length > 0) warnings.push({ what: 'hostPathData', detail: paths.join('`, `') });
-  if (local.length > 0) warnings.push({ what: 'localTraffic', detail: local.map(({ metadata }) => metadata.name).join('`, `') });
+  if (paths.length > 0) warnings.push({ what: 'hostPathData', detail: paths.join(', ') });
+  if (local.length > 0) warnings.push({ what: 'localTraffic', detail: local.map(({ metadata }) => metadata.name).join(', ') });
   return warnings;
 }

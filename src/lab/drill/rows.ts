@@ -69,7 +69,7 @@ function warningsOf(workload: ObservedWorkload, observed: Observed, around: Surr
       fewest > 0 &&
       2 * fewest <= total &&
       withCure({ what: 'majorityLost', workloadKey: workload.key, count: fewest, total }, observed, around),
-    directories.length > 0 && { what: 'dataLost', detail: directories.join('`, `') },
+    directories.length > 0 && { what: 'dataLost', detail: directories.join(', ') },
     hasLeftDeadNode && workload.lost.some((pod) => volumesOf(pod, around).some(isOfOneNode)) && { what: 'volumeMoved' },
     refusingWebhook !== undefined && { what: 'podsRefused', name: refusingWebhook },
     startWarning(workload, observed, around),

@@ -90,7 +90,7 @@ export class Targets {
     for (const { target, backends } of own.filter((visit) => visit.target.ignoresPolicies)) {
       const visited = pods.filter(({ status }) => backends.some(({ address }) => address === status?.podIP));
       const names = policiesFor(visited, this.#policies);
-      if (names.length > 0) this.#note(target, { what: 'policyIgnored', detail: names.join('`, `') });
+      if (names.length > 0) this.#note(target, { what: 'policyIgnored', detail: names.join(', ') });
     }
     for (const target of peers.keys()) this.#note(target, { what: 'peerService' });
     return {
@@ -148,7 +148,7 @@ export class Targets {
     const why = await gatherWhy(this.copy, [{ kind: kindOf(target), namespace: target.namespace, name: target.name }], this.#lists);
     if (!error.includes('NetworkPolicy')) return { what: 'failsAlready', detail: error, why };
     const policies = Object.values(why.ports).flatMap((port) => port?.policies?.names ?? []);
-    return { what: 'isolated', detail: [...new Set(policies)].join('`, `') || error };
+    return { what: 'isolated', detail: [...new Set(policies)].join(', ') || error };
   }
 
   #skip(target: Target, finding: DrillFinding): void {

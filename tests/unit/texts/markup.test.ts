@@ -69,6 +69,10 @@ test('a tooltip and a drill’s report have the value as it was typed', () => {
   expect(reportedWords(finding)).toEqual({ summary: `Visitors can’t be sent there: \`${VALUE}\``, cause: null, cure: null });
 });
 
+test('a list in a finding that 1.0.0 stored has no stray backticks', () => {
+  expect(withoutMarkup(wordFinding({ what: 'dataLost', detail: '/a`, `/b' }).summary)).toContain(' /a, /b ');
+});
+
 test('no code of the page puts markup around a value by hand, instead of with asCode or asBold', () => {
   const paths = ['src/ui', 'src/diagnoses'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
