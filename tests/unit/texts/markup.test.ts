@@ -70,7 +70,7 @@ test('a tooltip and a drill’s report have the value as it was typed', () => {
 });
 
 test('a list in a finding that 1.0.0 stored has no stray backticks', () => {
-  expect(withoutMarkup(wordFinding({ what: 'dataLost', detail: '/a`, `/b' }).summary)).toContain(' /a, /b ');
+  expect(withoutMarkup(wordFinding({ what: 'dataLost', detail: '/a`, `/b' }).summary)).toContain('in /a, /b, because');
 });
 
 test('no code of the page puts markup around a value by hand, instead of with asCode or asBold', () => {
