@@ -75,7 +75,7 @@ async function helmInDock(): Promise<void> {
     .getByRole('button', { name: /You left/ })
     .click();
   await run();
-  await dock.getByText('Installing it now').waitFor();
+  await dock.locator(SCREEN).getByText('Installing it now').waitFor();
   await expect.poll(() => learnerIn(page.frames()[1]!).sh('helm list --pending -q')).toBe('shop');
   expect(await asksBeforeClosing(page)).toBe(true);
   await turnPage();
