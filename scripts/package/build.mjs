@@ -56,6 +56,10 @@ function bundle(entries, outDir, plugins, target, output) {
   });
 }
 
+/** Bundles an entry into one file for pages. It finds the workers and data of the built `site` in a folder `site` beside itself. */
+export const bundleForPages = (entry, outDir, site, plugins = []) =>
+  bundle([entry], outDir, [...plugins, usingFilesOf(site)], 'webworker', { entryFileNames: '[name].js', codeSplitting: false });
+
 export const NODE_ENTRIES = ['src/lab/library/simulated.ts', 'src/command/command.mjs'];
 
 /** The entries share their chunks, so the package has the simulator only once. */
@@ -81,10 +85,7 @@ export async function buildPackage(folder) {
     await build({ root, logLevel: 'warn', plugins: [licences.plugin], build: { outDir: site } });
     await Promise.all([
       writeSingleFile(join(folder, 'single.html.br')),
-      bundle(['src/lab/library/browser.ts'], folder, [licences.plugin, usingFilesOf(site)], 'webworker', {
-        entryFileNames: '[name].js',
-        codeSplitting: false,
-      }),
+      bundleForPages('src/lab/library/browser.ts', folder, site, [licences.plugin]),
       // It holds all that machines run, so its licences are also those of the site's workers.
       bundleForNode(NODE_ENTRIES, folder, [licences.plugin]),
     ]);

@@ -34,5 +34,5 @@ export const JOURNEY = named('page', 'journey');
 
 export const PACKAGE = named('page/scripts/package', 'package');
 
-/** Only `npm run test:long` runs these: a random user, and every lesson on real workers. */
-export const LONG_RUNS = named('page/ui', 'random-user features/course/learn/learn-path');
+/** Only `npm run test:long` runs these: a random user, and every lesson and every design of the drill on real workers. */
+export const LONG_RUNS = named('page', 'ui/random-user ui/features/course/learn/learn-path lab/drill/designs');

@@ -1,16 +1,16 @@
 /** Runs each design and its cure through `lab.drill`, and compares with the verdicts from the documentation and with a real control plane. */
 import { describe, expect, it } from 'vitest';
-import type { DrillReport, DrillResult, DrillTrial } from '../../../../src/lab/api/drill.ts';
+import type { DrillReport, DrillTrial } from '../../../../src/lab/api/drill.ts';
 import { readDesignEndings, reportDesigns } from '../../../real/designs.ts';
 import { sampleOf } from '../../../sample.ts';
 import { deploy } from './deploy.ts';
 import { CONTROL_PLANE_DESIGNS } from './designs/control-plane-designs.ts';
-import { countByWorkload, type ExpectedResult, type PodCounts, type Setup, type Verdict } from './designs/design.ts';
+import type { ExpectedResult, Setup } from './designs/design.ts';
+import { expectVerdict, MEASURES, ownPods } from './designs/expect-verdict.ts';
 import { WORKER_DESIGNS } from './designs/worker-designs.ts';
 
 const DESIGNS = [...WORKER_DESIGNS, ...CONTROL_PLANE_DESIGNS];
 const RECORDED = readDesignEndings();
-const MEASURES = ['service', 'changes', 'selfHealing'] as const;
 
 /** Two designs per run, whose trials cover up to ten lab minutes each. */
 const ONE_IN = 8;
@@ -26,29 +26,6 @@ async function runTrial(setup: Setup): Promise<DrillTrial> {
   const trials = report.trials.filter((trial) => !zone || trial.machine === zone);
   expect(trials).toMatchObject([{ action, machine: zone ?? machine }]);
   return trials[0]!;
-}
-
-function ownPods({ pods }: DrillTrial): Verdict['pods'] {
-  const count = (names: readonly string[]): PodCounts =>
-    countByWorkload(names.filter((name) => name.startsWith('default/')).map((name) => name.slice('default/'.length)));
-  return { evicted: count(pods.evicted), blocked: count(pods.blocked), pending: count(pods.pending) };
-}
-
-function fits(result: DrillResult | undefined, { outcomes, seconds: [min, max] }: ExpectedResult): boolean {
-  return result !== undefined && outcomes.includes(result.outcome) && result.seconds >= min && result.seconds <= max;
-}
-
-function expectVerdict(trial: DrillTrial, verdict: Verdict): void {
-  const results = { service: trial.services['default/web'], changes: trial.changes, selfHealing: trial.selfHealing };
-  for (const measure of MEASURES) {
-    const message = `${measure} is ${JSON.stringify(results[measure])}, and should fit ${JSON.stringify(verdict[measure])}`;
-    expect.soft(fits(results[measure], verdict[measure]), message).toBe(true);
-  }
-  expect.soft(trial.blocked, 'blocked').toBe(verdict.blocked);
-  expect.soft(ownPods(trial), 'the pods').toEqual(verdict.pods);
-  if (!verdict.cause) return;
-  for (const pattern of verdict.cause) expect.soft(trial.cause ?? '', 'the cause').toMatch(pattern);
-  expect.soft(trial.cure, 'the cure').toEqual(expect.stringMatching(/\w/));
 }
 
 /** Whether no result can fit both. */
