@@ -16,9 +16,14 @@ async function* bytesOf(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8A
 /** Media types with binary bodies. */
 const BINARY = /^application\/(vnd\.kubernetes\.protobuf|cbor)/;
 
-async function bodyOf(request: Request): Promise<string | Uint8Array | undefined> {
-  if (request.body === null) return undefined;
+/**
+ * Returns the request's body. A browser may read it in a later task, and a simulation would run on meanwhile. So it isn't read if the
+ * caller has `given` it as text, or as null for none. Such a text still passes through UTF-8, like any other.
+ */
+async function bodyOf(request: Request, given: BodyInit | null | undefined): Promise<string | Uint8Array | undefined> {
+  if (request.body === null || given === null) return undefined;
   if (BINARY.test(request.headers.get('content-type') ?? '')) return new Uint8Array(await request.arrayBuffer());
+  if (typeof given === 'string') return new TextDecoder().decode(new TextEncoder().encode(given));
   // Firefox doesn't implement `Request.body`, so read the body as text there.
   // https://bugzilla.mozilla.org/show_bug.cgi?id=1387483
   if (!request.body) return (await request.text()) || undefined;
@@ -62,7 +67,7 @@ async function send(
   const request = new Request(typeof input === 'string' ? new URL(input, ORIGIN) : input, init);
   request.signal.throwIfAborted();
   const { pathname, search } = new URL(request.url);
-  const body = await bodyOf(request);
+  const body = await bodyOf(request, typeof input === 'string' ? (init?.body ?? null) : undefined);
   // Check again, because the abort listener below would miss an abort that happened while the body was being read.
   request.signal.throwIfAborted();
   const machine = current();

@@ -25,6 +25,15 @@ async function* chunksOf(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8
   }
 }
 
+/** Like `response.text()`, which may resolve in a later task. A simulation would run on meanwhile, for a time that differs in each run. */
+export async function readText({ body }: Response): Promise<string> {
+  if (!body) return '';
+  const decoder = new TextDecoder();
+  let text = '';
+  for await (const chunk of chunksOf(body)) text += decoder.decode(chunk, { stream: true });
+  return text + decoder.decode();
+}
+
 /** Lists and watches `path`. Rejects when the connection fails, the watch expires or `signal` aborts. Call it again to relist. */
 export async function followList<T extends Followed>(
   fetch: (path: string, init: RequestInit) => Promise<Response>,
@@ -34,10 +43,10 @@ export async function followList<T extends Followed>(
 ): Promise<never> {
   const request = async (query: string): Promise<Response> => {
     const response = await fetch(`${path}${query}`, { signal, headers });
-    if (!response.ok) throw new Error(`${path}: ${response.status} ${(await response.text()).slice(0, 300)}`);
+    if (!response.ok) throw new Error(`${path}: ${response.status} ${(await readText(response)).slice(0, 300)}`);
     return response;
   };
-  const list = (await (await request('')).json()) as {
+  const list = JSON.parse(await readText(await request(''))) as {
     readonly metadata: { readonly resourceVersion: string };
     readonly items: readonly T[];
   };

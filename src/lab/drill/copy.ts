@@ -1,5 +1,6 @@
 /** A copy of a cluster, on the simulator. Its time passes only when the drill steps it, as fast as the CPU allows. */
 import { internalsOf, type ClusterSnapshot, type Lab } from '#lab';
+import { readText } from '#lab/watch';
 import { ignoreFailure } from '#stdlib';
 import { KIND_PATHS, type Kind, type KubeObject, type PodObject } from '#diagnoses';
 import { WatchedList, type ListSource } from './watched-list.ts';
@@ -83,7 +84,7 @@ export class Copy implements ListSource {
       const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
       const content = body && { body: JSON.stringify(body), headers: { 'content-type': type } };
       const response = await this.fetch(path, { method, signal: aborter.signal, ...content });
-      const text = await response.text();
+      const text = await readText(response);
       return response.ok ? (JSON.parse(text) as T) : undefined;
     };
     const answer = await this.answered(ignoreFailure(send(), 'an API that is down is a result of the trial'));

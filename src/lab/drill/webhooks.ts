@@ -1,5 +1,6 @@
 /** Tests whether pods can still be created while an admission webhook has no working pod, with dry runs of the existing pods. */
 import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
+import { readText } from '#lab/watch';
 import { ignoreFailure } from '#stdlib';
 import { keyOf, type KubeObject, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
@@ -75,7 +76,7 @@ export class WebhookTest {
     const body = JSON.stringify({ metadata: { generateName: 'drill-', labels, annotations }, spec: { ...spec, nodeName: undefined } });
     const init = { method: 'POST', body, headers: { 'content-type': 'application/json' } };
     const response = await this.copy.fetch(`/api/v1/namespaces/${namespace}/pods?dryRun=All`, init);
-    const name = webhookIn(((await response.json()) as { message?: string }).message) ?? '';
+    const name = webhookIn((JSON.parse(await readText(response)) as { message?: string }).message) ?? '';
     for (const { workload, names } of this.#servers)
       if (names.includes(name) && workload.fewest === 0) this.refusals.set(workload.key, name);
   }

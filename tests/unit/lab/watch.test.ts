@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { followList } from '../../../src/lab/watch.ts';
+import { followList, readText } from '../../../src/lab/watch.ts';
 
 const at = (resourceVersion: string) => ({ metadata: { resourceVersion } });
 const events = (...lines: [string, object][]) =>
@@ -35,4 +35,15 @@ test('a watch resumes from the last change or bookmark, until it expires', async
 
 test('a refused list rejects with the status and the body', async () => {
   await expect(follow([new Response('forbidden', { status: 403 })]).ended).rejects.toThrow('/pods: 403 forbidden');
+});
+
+test('a body is read whole, even if a character is split between two chunks', async () => {
+  const bytes = new TextEncoder().encode('Grüße');
+  const body = new Blob([bytes]).stream().pipeThrough(
+    new TransformStream<Uint8Array, Uint8Array>({
+      transform: (chunk, controller) => chunk.forEach((byte) => controller.enqueue(Uint8Array.of(byte))),
+    }),
+  );
+  expect(await readText(new Response(body))).toBe('Grüße');
+  expect(await readText(new Response(null, { status: 204 }))).toBe('');
 });

@@ -1,7 +1,7 @@
 /** Single trials of `lab.drill` on small simulated clusters. */
 // @covers src/lab/clusters/drills.ts
 // @covers src/diagnoses/drill-wording.ts
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { resumedCluster, type Student } from '../../student.ts';
 import { apply, workload } from '../../workload.ts';
 
@@ -43,6 +43,17 @@ test('draining the only pod is an outage for as long as a pod takes to start, ev
   await apply(student, workload('DaemonSet', 'pulls-the-image'));
   const { trials } = await student.lab.drill({ machines: ['worker-1'], actions: ['drain'], limitSeconds: 10 });
   expect(trials[0]!.visitors).toEqual({ outcome: 'recovered', seconds: expect.toBeOneOf([1, 2]) });
+});
+
+test('a drill reads no body in a way that Firefox finishes in a later task, when the copy’s time has moved on', async () => {
+  const { lab } = await clusterWithWeb();
+  onTestFinished(() => void vi.restoreAllMocks());
+  // Firefox has no `Request.body`.
+  vi.spyOn(Request.prototype, 'body', 'get').mockReturnValue(undefined as never);
+  const reads = [vi.spyOn(Request.prototype, 'text'), vi.spyOn(Response.prototype, 'text'), vi.spyOn(Response.prototype, 'json')];
+  const { trials } = await lab.drill({ roles: ['control-plane'], actions: ['power-off'], limitSeconds: 10 });
+  expect(trials).toMatchObject([{ changes: { outcome: 'down' } }]);
+  expect(reads.map(({ mock }) => mock.calls.length)).toEqual([0, 0, 0]);
 });
 
 test('a spec can set how long a pod takes to start', async () => {
