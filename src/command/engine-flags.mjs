@@ -19,8 +19,17 @@ export const SIMULATION_FLAGS = [...STARTUP_FLAGS, ...NO_INTERPRETER_FLAGS];
 /** Inlining doubles the optimizing compiler's work, and a build ends before that pays off. This applies to worker threads too. */
 export const disableInlining = () => setFlagsFromString('--no-turbo-inlining');
 
+/**
+ * From Node 24 on, a quick optimizing compiler comes first. A short simulation has few hot functions and a small heap, so the slow one pays
+ * off only late, and helper threads for collecting garbage cost more than they save.
+ */
+const SHORT_RUN_FLAGS =
+  Number.parseInt(process.versions.node) >= 24
+    ? ['--invocation-count-for-turbofan=40000', '--always-sparkplug', '--no-parallel-scavenge']
+    : [];
+
 /** For a short simulation in a process that is already running, whose heap can't be changed anymore. */
 export function tuneCompilers() {
   disableInlining();
-  for (const flag of [...LATE_OPTIMIZATION_FLAGS, ...NO_INTERPRETER_FLAGS]) setFlagsFromString(flag);
+  for (const flag of [...LATE_OPTIMIZATION_FLAGS, ...NO_INTERPRETER_FLAGS, ...SHORT_RUN_FLAGS]) setFlagsFromString(flag);
 }
