@@ -118,15 +118,22 @@ async function play(copy: Copy, trial: PlannedTrial, prepared: Awaited<ReturnTyp
   copy.onPodChange = count;
   const deadlineMs = (): number => (drain?.sinceMs ?? startMs) + settings.limitMs;
   let latest: ApiState = before;
+  // Most looks find the same objects, which needn't be judged again.
+  let seen: ApiState | undefined;
+  let isApiPending = false;
   let pendingAtMs = drain ? startMs : startMs + POWER_OFF_MIN_MS - STABLE_FOR_MS;
   while (copy.nowMs < deadlineMs() && (copy.nowMs - pendingAtMs < STABLE_FOR_MS || canary?.isWaiting)) {
     const askedMs = copy.nowMs;
     const state = await readState(copy);
-    if (state) count(state.pods);
+    const isNew = state && (state.pods !== seen?.pods || state.nodes !== seen.nodes);
+    if (isNew) count(state.pods);
+    else if (state) webhookTest.look();
     await canary?.observe(state?.pods, await copy.machines(), askedMs);
-    if (state) {
+    if (isNew) {
+      seen = state;
       latest = withoutCanary(state);
       workloads.observe(latest.pods, askedMs);
+      isApiPending = isAnythingPending(latest, drain ? [] : nodeNames, excused);
     }
     const isPending =
       !state ||
@@ -134,7 +141,7 @@ async function play(copy: Copy, trial: PlannedTrial, prepared: Awaited<ReturnTyp
       canary?.isLate(askedMs) ||
       workloads.all.some(({ gaps, outages }) => gaps.isOpen || outages.isOpen) ||
       !periodsOf(copy.lab.visitors.record()).every(isServed) ||
-      isAnythingPending(latest, drain ? [] : nodeNames, excused);
+      isApiPending;
     if (isPending) pendingAtMs = Math.max(pendingAtMs, copy.nowMs);
     await copy.stepTo(Math.min(askedMs + LOOK_EVERY_MS, deadlineMs() + 1));
     settings.onTime(Math.round((Math.min(copy.nowMs, deadlineMs()) - startMs) / 1_000));

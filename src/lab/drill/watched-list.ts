@@ -18,6 +18,8 @@ interface Watch<T> {
   readonly aborter: AbortController;
   readonly objects: Map<string, T>;
   readonly sinceMs: number;
+  /** The objects in order, until one changes. */
+  sorted?: readonly T[] | undefined;
 }
 
 export class WatchedList<T extends KubeObject> {
@@ -29,10 +31,13 @@ export class WatchedList<T extends KubeObject> {
     private readonly onChange?: (objects: Iterable<T>) => void,
   ) {}
 
-  /** Returns the objects in the order of an API list, or undefined if the API doesn't respond. */
+  /** Returns the objects in the order of an API list, or undefined if the API doesn't respond. It's the same array until one changes. */
   async read(): Promise<readonly T[] | undefined> {
     if (!this.#watch || this.source.nowMs - this.#watch.sinceMs >= RELIST_EVERY_MS) await this.#start();
-    return this.#watch && [...this.#watch.objects].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+    const watch = this.#watch;
+    if (!watch) return undefined;
+    watch.sorted ??= [...watch.objects].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+    return watch.sorted;
   }
 
   /** Ends the watch. The next read starts another. */
@@ -61,6 +66,7 @@ export class WatchedList<T extends KubeObject> {
         {
           onList: (items) => items.forEach((item) => objects.set(keyOf(item), item)),
           onChange: (type, object) => {
+            watch.sorted = undefined;
             if (type === 'DELETED') objects.delete(keyOf(object));
             else objects.set(keyOf(object), object);
             this.onChange?.(objects.values());

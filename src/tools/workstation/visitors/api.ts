@@ -65,6 +65,7 @@ export async function tryWrite(process: Process, config: () => RestConfig): Prom
 
 export interface FollowedObjects {
   readonly config: RestConfig;
+  isListed(): boolean;
   /** Returns the plan for these targets, or undefined until the objects have been listed. */
   planFor(targets: readonly visits.Target[]): visits.Plan | undefined;
   stop(): void;
@@ -96,10 +97,12 @@ export function followObjects(
   slices.addHandler({ updated: (slice, old) => onSlice(slice, isServing(old) && !isServing(slice)) });
   informers.start(aborter.signal);
   void informers.synced().then(onChange);
+  const isListed = (): boolean => all.every(({ hasSynced }) => hasSynced);
   return {
     config,
+    isListed,
     planFor(targets) {
-      if (!all.every(({ hasSynced }) => hasSynced)) return undefined;
+      if (!isListed()) return undefined;
       const objects = { services: services.lister.list(), slices: slices.lister.list(), ingresses: ingresses.lister.list() };
       return { visits: targets.map((target) => ({ target, route: routeOf(objects, target) })), nodes: addressesOf(nodes.lister.list()) };
     },

@@ -49,7 +49,7 @@ export class Sender {
   #followedSinceMs = -Infinity;
   #mayWatchesHang = false;
   #haveObjectsChanged = false;
-  #reportedPlan: string | undefined;
+  #reportedPlan: visits.Plan | undefined;
   readonly #workingNodes = new Set<string>();
   #ticks = 0;
   /** The tick of the latest failure or change. */
@@ -96,7 +96,7 @@ export class Sender {
   }
 
   get #hasObjects(): boolean {
-    return this.#objects?.planFor([]) !== undefined;
+    return this.#objects?.isListed() ?? false;
   }
 
   #inOrder(take: (round: visits.Round) => void): Series['add'] {
@@ -198,9 +198,9 @@ export class Sender {
   }
 
   #report(): void {
-    const text = JSON.stringify(this.#plan);
-    const isNew = text !== this.#reportedPlan && this.#hasObjects && !this.#haveObjectsChanged;
-    if (isNew) this.#reportedPlan = text;
+    const isReplaced = this.#plan !== this.#reportedPlan && this.#hasObjects && !this.#haveObjectsChanged;
+    const isNew = isReplaced && JSON.stringify(this.#plan) !== JSON.stringify(this.#reportedPlan);
+    if (isReplaced) this.#reportedPlan = this.#plan;
     const results = { visits: this.#visits.splice(0), changes: this.#changes.splice(0), cordons: this.#cordons.splice(0) };
     this.#onReport(isNew ? { ...results, plan: this.#plan } : results);
   }
