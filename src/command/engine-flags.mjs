@@ -19,17 +19,18 @@ export const SIMULATION_FLAGS = [...STARTUP_FLAGS, ...NO_INTERPRETER_FLAGS];
 /** Inlining doubles the optimizing compiler's work, and a build ends before that pays off. This applies to worker threads too. */
 export const disableInlining = () => setFlagsFromString('--no-turbo-inlining');
 
-/**
- * From Node 24 on, a quick optimizing compiler comes first. A short simulation has few hot functions and a small heap, so the slow one pays
- * off only late, and helper threads for collecting garbage cost more than they save.
- */
-const SHORT_RUN_FLAGS =
-  Number.parseInt(process.versions.node) >= 24
-    ? ['--invocation-count-for-turbofan=40000', '--always-sparkplug', '--no-parallel-scavenge']
-    : [];
+/** From Node 24 on, a quick optimizing compiler comes first. A simulation has few hot functions, so the slow one pays off only late. */
+const IS_NODE_24_OR_LATER = Number.parseInt(process.versions.node) >= 24;
+const LATE_TURBOFAN_FLAGS = IS_NODE_24_OR_LATER ? ['--invocation-count-for-turbofan=40000', '--always-sparkplug'] : [];
 
-/** For a short simulation in a process that is already running, whose heap can't be changed anymore. */
+/** A running process can't be given a large heap, but it can grow one sooner. Helper threads cost more than they save in collecting it. */
+const HEAP_GROWTH_FLAGS = IS_NODE_24_OR_LATER
+  ? ['--semi-space-growth-factor=32', '--heap-growing-percent=300', '--no-parallel-scavenge']
+  : [];
+
+/** For a short simulation in a process that is already running. */
 export function tuneCompilers() {
   disableInlining();
-  for (const flag of [...LATE_OPTIMIZATION_FLAGS, ...NO_INTERPRETER_FLAGS, ...SHORT_RUN_FLAGS]) setFlagsFromString(flag);
+  for (const flag of [...LATE_OPTIMIZATION_FLAGS, ...NO_INTERPRETER_FLAGS, ...LATE_TURBOFAN_FLAGS, ...HEAP_GROWTH_FLAGS])
+    setFlagsFromString(flag);
 }
