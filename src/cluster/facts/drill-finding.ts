@@ -75,6 +75,8 @@ export type DrillCause =
   | 'namedDown'
   | 'hostPathData'
   | 'localTraffic'
+  | 'unreadyTraffic'
+  | 'idleSpreadRule'
   | 'quickStart'
   | 'unprobedStart'
   | 'externalTraffic'

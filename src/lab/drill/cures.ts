@@ -7,6 +7,7 @@ import {
   budgetRemedies,
   dataCautions,
   HOST_KEY,
+  isAttracted,
   redundancyRemedies,
   replicasOf,
   spreadRemedies,
@@ -15,7 +16,7 @@ import {
   type Case,
 } from './redundancy.ts';
 import { selects } from './services.ts';
-import { budgetsOf, type Explanation, type Surroundings } from './surroundings.ts';
+import { budgetsOf, isPinned, type Explanation, type Surroundings } from './surroundings.ts';
 import type { Observed } from './trial.ts';
 
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
@@ -49,10 +50,16 @@ function forDrain(given: Case): DrillRemedy[] {
 const forAction = (given: Case): DrillRemedy[] =>
   given.observed.trial.action === 'power-off' ? redundancyRemedies(given) : forDrain(given);
 
+/** The budget is right, and waits for a replacement. Another node doesn't help a pod whose own rules keep it off that node. */
+function forWaitingPod(given: Case): DrillRemedy[] {
+  if (isAttracted(given.pod)) return [{ what: 'relaxPodAffinity' }];
+  return isPinned(given.pod, given.observed) ? unpinning(given, 'widenSelector') : [{ what: 'readyForBudget' }];
+}
+
 const forBlockingBudget: Cure = (given) => {
   const [budget] = budgetsOf(given.pod, given.around);
   if (!budget) return [];
-  if (allowedBy(budget, podsUnder(budget, given.observed.before.pods).length) > 0) return [{ what: 'readyForBudget' }];
+  if (allowedBy(budget, podsUnder(budget, given.observed.before.pods).length) > 0) return forWaitingPod(given);
   if (replicasOf(given) > 1) return budgetRemedies(given);
   return [...redundancyRemedies(given), ...budgetRemedies(given), { what: 'acceptOutage' }];
 };

@@ -33,32 +33,44 @@ export const replicasOf = ({ workload, observed }: Case): number =>
   observed.before.pods.filter((pod) => workloadKeyOf(pod) === workload.key && !isPodTerminal(pod) && !pod.metadata.deletionTimestamp)
     .length;
 
-const selectsItself = ({ metadata }: PodObject, { labelSelector }: Pick<SpreadRule, 'labelSelector'>): boolean =>
+const isSelectedBy = ({ metadata }: PodObject, { labelSelector }: Pick<SpreadRule, 'labelSelector'>): boolean =>
   !!labelSelector && selectorFromLabelSelector(labelSelector).matches(metadata.labels);
 
-function spreadRulesOf(pod: PodObject): SpreadRule[] {
-  const { topologySpreadConstraints = [], affinity } = pod.spec;
+function antiAffinityOf({ spec: { affinity } }: PodObject): SpreadRule[] {
   const required = affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const preferred = affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
-  const terms = [
+  return [
     ...required.map((term) => ({ ...term, isRequired: true })),
     ...preferred.map(({ podAffinityTerm }) => ({ ...podAffinityTerm, isRequired: false })),
   ];
-  return [
-    ...topologySpreadConstraints.map((each) => ({ ...each, isRequired: each.whenUnsatisfiable === 'DoNotSchedule' })),
-    // Anti-affinity to other pods has another purpose.
-    ...terms.filter((term) => selectsItself(pod, term)),
-  ];
+}
+
+const constraintsOf = ({ spec: { topologySpreadConstraints = [] } }: PodObject): SpreadRule[] =>
+  topologySpreadConstraints.map((each) => ({ ...each, isRequired: each.whenUnsatisfiable === 'DoNotSchedule' }));
+
+/** Anti-affinity to other pods has another purpose, so it's left out. */
+const spreadRulesOf = (pod: PodObject): SpreadRule[] => [
+  ...constraintsOf(pod),
+  ...antiAffinityOf(pod).filter((term) => isSelectedBy(pod, term)),
+];
+
+/** Whether one of a pod's anti-affinity terms or spread constraints selects no pod at all. */
+export const hasIdleSpreadRule = (pod: PodObject, allPods: readonly PodObject[]): boolean =>
+  [...constraintsOf(pod), ...antiAffinityOf(pod)].some((rule) => !allPods.some((each) => isSelectedBy(each, rule)));
+
+/** Whether a pod's required affinity keeps it on the machines that share the label `key` with another pod. */
+export function isAttracted({ spec }: PodObject, key = HOST_KEY): boolean {
+  const terms = spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  return terms.some(({ topologyKey }) => topologyKey === key || topologyKey === HOST_KEY);
 }
 
 /** `areTogether` says that the machine had too many of the pods. Otherwise, any rule will do. */
 export function spreadRemedies({ pod, observed }: Case, areTogether: boolean): DrillRemedy[] {
   const detail = observed.trial.role === 'zone' ? ZONE_KEY : HOST_KEY;
-  const attracting = pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  if (attracting.some(({ topologyKey }) => topologyKey === detail || topologyKey === HOST_KEY)) return [{ what: 'relaxPodAffinity' }];
+  if (isAttracted(pod, detail)) return [{ what: 'relaxPodAffinity' }];
   const keys: (string | undefined)[] = areTogether ? [detail] : [detail, ZONE_KEY];
   const rules = spreadRulesOf(pod).filter(({ topologyKey }) => keys.includes(topologyKey));
-  const own = rules.filter((rule) => selectsItself(pod, rule));
+  const own = rules.filter((rule) => isSelectedBy(pod, rule));
   if (own.length === 0) return [{ what: rules.length > 0 ? 'correctSpread' : 'spread', detail }];
   if (!areTogether) return [];
   const required = own.filter(({ isRequired }) => isRequired);

@@ -6,8 +6,9 @@ import { keyOf, type KubeObject, type PodObject } from '#diagnoses';
 import { covers, type Budget, type Labeled } from './budgets.ts';
 import type { Copy } from './copy.ts';
 import { hostPathsOf } from './own-data.ts';
+import { hasIdleSpreadRule } from './redundancy.ts';
 import { requireAnswer } from './reading.ts';
-import { isInstalledByLab, selects, type Scalable, type Service } from './services.ts';
+import { isInstalledByLab, isPeerService, selects, type Scalable, type Service } from './services.ts';
 import type { Volume } from './surroundings.ts';
 import { textOf } from './targets.ts';
 import { staysOnNode } from './workloads.ts';
@@ -78,12 +79,20 @@ export async function listNotes(
 }
 
 /** The warnings that a workload's pod deserves whatever the trials show. A DaemonSet's pod is meant to belong to its node. */
-export function podWarnings(pod: PodObject, services: readonly Service[], volumes: readonly Volume[]): DrillFinding[] {
+export function podWarnings(
+  pod: PodObject,
+  services: readonly Service[],
+  volumes: readonly Volume[],
+  allPods: readonly PodObject[],
+): DrillFinding[] {
   if (staysOnNode(pod) || isSystemObject(pod.metadata)) return [];
-  const warnings: DrillFinding[] = [];
-  const paths = hostPathsOf(pod, { volumes });
-  const local = services.filter((service) => service.spec.internalTrafficPolicy === 'Local' && selects(service, pod));
-  if (paths.length > 0) warnings.push({ what: 'hostPathData', detail: paths.join(', ') });
-  if (local.length > 0) warnings.push({ what: 'localTraffic', detail: local.map(({ metadata }) => metadata.name).join(', ') });
-  return warnings;
+  const own = services.filter((service) => selects(service, pod));
+  const namesOf = (some: readonly Service[]): string => some.map(({ metadata }) => metadata.name).join(', ');
+  const found: DrillFinding[] = [
+    { what: 'hostPathData', detail: hostPathsOf(pod, { volumes }).join(', ') },
+    { what: 'localTraffic', detail: namesOf(own.filter(({ spec }) => spec.internalTrafficPolicy === 'Local')) },
+    { what: 'unreadyTraffic', detail: namesOf(own.filter((each) => each.spec.publishNotReadyAddresses && !isPeerService(each))) },
+  ];
+  const warnings = found.filter(({ detail }) => detail !== '');
+  return hasIdleSpreadRule(pod, allPods) ? [...warnings, { what: 'idleSpreadRule' }] : warnings;
 }

@@ -9,6 +9,7 @@ export type Target = DrillStart['targets'][number];
 export interface Service extends KubeObject {
   readonly spec: {
     readonly type?: string;
+    readonly clusterIP?: string;
     readonly externalTrafficPolicy?: string;
     readonly internalTrafficPolicy?: string;
     readonly publishNotReadyAddresses?: boolean;
@@ -98,6 +99,9 @@ export function policiesFor(pods: readonly PodObject[], policies: readonly Netwo
     selectorFromLabelSelector(spec.podSelector ?? {}).matches(pod.metadata.labels);
   return policies.filter((policy) => pods.some((pod) => restricts(policy, pod))).map(({ metadata }) => metadata.name);
 }
+
+/** Whether members find each other through it. Any other Service that lists unready pods sends requests to them. */
+export const isPeerService = ({ spec }: Service): boolean => spec.publishNotReadyAddresses === true && spec.clusterIP === 'None';
 
 export const tcpPortsOf = ({ spec }: Service): number[] =>
   (spec.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ port }) => port);

@@ -92,7 +92,7 @@ export async function listSubjects(
       subjects.push({ ...owner, unmeasured: why ? { what: 'notRunning', why } : { what: idle }, warnings: [], named: [] });
       continue;
     }
-    const warnings = podWarnings(pod, services, volumes);
+    const warnings = podWarnings(pod, services, volumes, allPods);
     const minimum = minimums.get(ownerKey(owner));
     if (why) warnings.push({ what: 'partlyReady', count: working.length, total: wanted, why });
     if (minimum !== undefined) warnings.push({ what: 'autoscaled', count: working.length, total: minimum });

@@ -5,7 +5,7 @@ import { reportedWords, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { requireAnswer } from './reading.ts';
 import type { AvailabilityRecord } from './results.ts';
-import { defaultTargets, DNS_TARGET, exists, isDnsTarget, kindOf, nameOf, policiesFor, selects } from './services.ts';
+import { defaultTargets, DNS_TARGET, exists, isDnsTarget, isPeerService, kindOf, nameOf, policiesFor, selects } from './services.ts';
 import { servicesOf, tcpPortsOf, whyNotVisitable } from './services.ts';
 import type { NetworkPolicy, Routes, Scalable, Service, Target } from './services.ts';
 import { gatherWhy, type Lists } from './why.ts';
@@ -112,9 +112,7 @@ export class Targets {
 
   #peerOf(target: Target, working: readonly PodObject[]): Service[] {
     if (this.chosen || kindOf(target) !== 'Service') return [];
-    return servicesOf(target, this.routes).filter(
-      (each) => each.spec.publishNotReadyAddresses && working.some((pod) => selects(each, pod)),
-    );
+    return servicesOf(target, this.routes).filter((each) => isPeerService(each) && working.some((pod) => selects(each, pod)));
   }
 
   /** Returns the reason for each target that the visitors refuse. */

@@ -351,6 +351,14 @@ export const drillFindings: Catalogue['drillFindings'] = {
     summary: (_name, _machine, detail) =>
       `Seine Daten in \`${detail}\` bleiben auf dem Node zurück, denn das ist ein \`hostPath\`-Volume. Einem Ersatz oder einer Replika auf einem anderen Node fehlen sie.`,
   },
+  unreadyTraffic: {
+    summary: (_name, _machine, detail) =>
+      `Sein Service \`${detail}\` hat \`publishNotReadyAddresses: true\`. Anfragen gehen deshalb weiter an Pods, die nicht bereit sind, auch auf einem ausgefallenen Node. Entferne das Feld, wenn Clients solche Pods nicht erreichen müssen.`,
+  },
+  idleSpreadRule: {
+    summary:
+      'Eine seiner Anti-Affinity- oder Verteilungsregeln wählt keinen Pod aus und trennt deshalb nichts. Prüfe ihren `labelSelector`.',
+  },
   localTraffic: {
     summary: (_name, _machine, detail) =>
       `Sein Service \`${detail}\` hat \`internalTrafficPolicy: Local\`. Clients auf einem Node ohne einen seiner Pods erhalten deshalb keine Antwort. Das misst der Test nicht.`,

@@ -48,7 +48,8 @@ export const drillRemedies: Catalogue['drillRemedies'] = {
   spareZone: 'Füge einen Node in einer weiteren Zone hinzu oder verwende `preferred` statt `required` für die Anti-Affinity.',
   awaitReturn: 'Sorge dafür, dass die anderen Pods die Last tragen können, bis die verlorenen Nodes zurück sind.',
   spareReplicas: 'Sorge dafür, dass die anderen Pods die Last bis dahin tragen können.',
-  limitToleration: 'Begrenze die Toleration für `node.kubernetes.io/unreachable` mit `tolerationSeconds` oder entferne sie.',
+  limitToleration:
+    'Entferne die Toleration, die zu `node.kubernetes.io/unreachable` passt, oder gib ihr `effect: NoExecute` und `tolerationSeconds`.',
   lowerToleration: 'Um die Wartezeit zu verkürzen, senke `tolerationSeconds` für den Taint `node.kubernetes.io/unreachable`.',
   spreadDependencies: 'Sorge dafür, dass nichts, wovon die Pods abhängen, diese Maschine braucht.',
   shortenStart: 'Verkürze das Beenden, den Start oder die Wartezeiten der Probes.',

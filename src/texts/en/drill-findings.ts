@@ -360,6 +360,13 @@ export const english = {
     summary: (_name: string, _machine: string, detail: string) =>
       `Its data in \`${detail}\` stays behind on its node, because that’s a \`hostPath\` volume. A replacement or a replica on another node doesn’t have it.`,
   },
+  unreadyTraffic: {
+    summary: (_name: string, _machine: string, detail: string) =>
+      `Its Service \`${detail}\` has \`publishNotReadyAddresses: true\`, so requests keep going to pods that aren’t ready, also on a lost node. Remove that field, unless clients need to reach such pods.`,
+  },
+  idleSpreadRule: {
+    summary: 'One of its anti-affinity terms or spread constraints selects no pod, so it keeps nothing apart. Check that `labelSelector`.',
+  },
   localTraffic: {
     summary: (_name: string, _machine: string, detail: string) =>
       `Its Service \`${detail}\` has \`internalTrafficPolicy: Local\`, so clients on a node without one of its pods get nothing. The drill doesn’t measure that.`,

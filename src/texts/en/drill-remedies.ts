@@ -49,7 +49,8 @@ export const english = {
   spareZone: 'Add a node in another zone, or make the anti-affinity preferred instead of required.',
   awaitReturn: 'Make sure that its other pods can handle the load until the lost nodes are back.',
   spareReplicas: 'Make sure that its other pods can handle the load until then.',
-  limitToleration: 'Limit its toleration of `node.kubernetes.io/unreachable` with `tolerationSeconds`, or remove it.',
+  limitToleration:
+    'Remove the toleration that matches `node.kubernetes.io/unreachable`, or give it `effect: NoExecute` and `tolerationSeconds`.',
   lowerToleration: 'To shorten the wait, lower `tolerationSeconds` for the taint `node.kubernetes.io/unreachable`.',
   spreadDependencies: 'Make sure that nothing that its pods depend on needs this machine.',
   shortenStart: 'Shorten the pod’s shutdown, its startup or its probes’ delays.',

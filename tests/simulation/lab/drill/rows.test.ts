@@ -50,7 +50,8 @@ test('the 40th Service is measured, as are a local load balancer, a peer Service
     workload('Deployment', 'db', {}, {}, ON_FIRST),
     workload('Deployment', 'queue', {}, { env: [{ name: 'DB', value: 'users-db:80' }] }, ON_FIRST),
     workload('Deployment', 'idle', { replicas: 0 }),
-    ...Array.from({ length: 37 }, (_, at) => service(`a${at}`, 'store')),
+    ...Array.from({ length: 36 }, (_, at) => service(`a${at}`, 'store')),
+    service('unready', 'store', { publishNotReadyAddresses: true }),
     service('local', 'store', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
     service('peers', 'store', { clusterIP: 'None', publishNotReadyAddresses: true }),
     service('users-db', 'db'),
@@ -62,6 +63,7 @@ test('the 40th Service is measured, as are a local load balancer, a peer Service
     'default/users-db': { outcome: 'down' },
     'default/local': { outcome: 'degraded' },
     'default/peers': { outcome: 'ok' },
+    'default/unready': { outcome: 'degraded' },
   });
   expect(services['default/users-db']!.seconds).toBeGreaterThanOrEqual(67);
   expect(rowOf(report, 'default/store')).toMatchObject({ verdict: 'survives', warnings: [{ finding: { what: 'majorityLost' } }] });

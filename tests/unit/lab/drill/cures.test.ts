@@ -72,6 +72,14 @@ test.each<[DrillCause, string, Scene]>([
   ['wideBudget', 'narrowBudget', { before: [...APART, pod('queue-1', 'other')], around: budget({ selector: {}, minAvailable: 1 }) }],
   ['budget', 'changeBudget', { before: APART, around: budget({ minAvailable: 2 }) }],
   ['budget', 'readyForBudget', { before: APART, around: budget({ maxUnavailable: 1 }) }],
+  [
+    'budget',
+    'relaxPodAffinity',
+    {
+      ...two({ affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: HOST, labelSelector }] } } }),
+      around: budget({ maxUnavailable: 1 }),
+    },
+  ],
   ['budget', `${REPLICAS} acceptOutage`, { around: budget({ minAvailable: 1 }) }],
   ['budget', `${REPLICAS} changeBudget acceptOutage`, { around: budget({ maxUnavailable: 0 }) }],
   ['noOtherNode', 'relaxPodAffinity', two({ affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{}] } } })],
