@@ -13,6 +13,10 @@ import { fingerprintOf } from '../../src/lessons/engine/attempts/fingerprint.ts'
 const TASK = 'deployment-with-probe';
 const LESSON = 'what-is-in-the-store';
 const OWN = '---\nid: own\ntitle: Own\nminutes: 1\ncluster: { controlPlanes: 1, workers: 1 }\n---\n## One\nRead.\n## Two\nRead.\n';
+const CHANGES_TWICE = OWN.replace(
+  'Read.',
+  'Read.\n```act\nsays: Change\ndo: [kubectl create configmap a, sleep 10, kubectl create configmap b]\n```',
+);
 
 function createDevice(more: Parameters<typeof visit>[0] = {}) {
   const device = { storage: new FakeDevice(), keepsAttempts: true, nowMs: 0, ...more };
@@ -186,9 +190,8 @@ test('a command is saved without counting as work, and only an attempt without n
   expect([await isWritten('a.md', () => course.choose('a.md')), course.attempts.current!.status]).toEqual([true, 'kept']);
 });
 
-test('a file that is saved while the button of a lesson is acting goes to Recovered files at once', async () => {
-  const text = OWN.replace('Read.', 'Read.\n```act\nsays: Wait\ndo: [sleep 10]\n```');
-  const { openTab, storage } = createDevice({ files: { 'own.md': text } });
+test('a file that is saved between the changes of a lesson’s button goes to Recovered files at once', async () => {
+  const { openTab, storage } = createDevice({ files: { 'own.md': CHANGES_TWICE } });
   const { settle, course, lab } = await openTab();
   await settle(course.choose('own.md'));
   const acting = course.present!.session.act();
@@ -198,8 +201,7 @@ test('a file that is saved while the button of a lesson is acting goes to Recove
 });
 
 test('output does not wait for the button of a lesson, and the change counts as unsaved meanwhile', async () => {
-  const text = OWN.replace('Read.', 'Read.\n```act\nsays: Wait\ndo: [sleep 10]\n```');
-  const { settle, course, run } = await createDevice({ files: { 'own.md': text } }).openTab();
+  const { settle, course, run } = await createDevice({ files: { 'own.md': CHANGES_TWICE } }).openTab();
   await settle(course.choose('own.md'));
   const { session } = course.present!;
   const acting = session.act();

@@ -66,7 +66,10 @@ test('the 40th Service is measured, as are a local load balancer, a peer Service
     'default/unready': { outcome: 'degraded' },
   });
   expect(services['default/users-db']!.seconds).toBeGreaterThanOrEqual(67);
-  expect(rowOf(report, 'default/store')).toMatchObject({ verdict: 'survives', warnings: [{ finding: { what: 'majorityLost' } }] });
+  expect(rowOf(report, 'default/store')).toMatchObject({
+    verdict: 'survives',
+    warnings: [{ finding: { what: 'majorityLost' } }, { finding: { what: 'unreadyTraffic', detail: 'unready' } }],
+  });
   expect(rowOf(report, 'default/queue')).toMatchObject({
     verdict: 'down',
     finding: { what: 'pinned' },
