@@ -25,6 +25,7 @@ export {
   dnsPods,
   drawnComponents,
   etcdLeader,
+  expectedComponents,
   faultsOf,
   hasLostApi,
   hasReadyServer,
@@ -97,5 +98,5 @@ export {
   type PodObject,
   type PodTone,
 } from './objects.ts';
-export { componentLabel, isActiveLeader, outerState, RAFT_MARKS, roleLabel, shortName, stateStyle } from './state-styles.ts';
+export { componentLabel, isActiveLeader, outerState, RAFT_MARKS, roleLabel, shortName, stateStyle, type Tone } from './state-styles.ts';
 export { etcdTopologyOptions, evenMembersNotice, losses, machineCosts, memberCount, quorumFacts } from './topology.ts';

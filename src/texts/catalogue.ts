@@ -12,6 +12,7 @@ import type { english as drillFindings } from './en/drill-findings.ts';
 import type { english as drillRemedies } from './en/drill-remedies.ts';
 import type { english as editor } from './en/editor.ts';
 import type { english as dock } from './en/dock.ts';
+import type { english as election } from './en/election.ts';
 import type { english as embed } from './en/embed.ts';
 import type { english as exam } from './en/exam.ts';
 import type { english as explanations } from './en/explanations.ts';
@@ -76,6 +77,7 @@ export interface Catalogue {
   readonly drillRemedies: typeof drillRemedies;
   readonly editor: typeof editor;
   readonly dock: typeof dock;
+  readonly election: typeof election;
   readonly embed: typeof embed;
   readonly exam: typeof exam;
   readonly explanations: typeof explanations;

@@ -125,7 +125,7 @@ export function mountPage(
   const router = new Router(requested, layout, learning);
   const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
-  const terminals = new Terminals();
+  const terminals = new Terminals({ isKept: !requested.embed });
   const [trace, messages] = [new RequestTrace(lab.batched), createMessages(lab, requested, terminals)];
   const parameters = withChosenCluster(requested, startup);
   let isFresh = false;

@@ -6,7 +6,8 @@ export const clusterScene: Catalogue['clusterScene'] = {
   headline: {
     neutral: 'Der Cluster',
     starting: 'Der Cluster startet',
-    resuming: 'Der Cluster wird fortgesetzt',
+    resuming: 'Der Cluster wird geladen',
+    hidden: (machines) => (machines.length === 1 ? `(${machines[0]} ist ausgeblendet)` : `(${machines.length} Worker-Nodes sind ausgeblendet)`),
     notStarted: 'Der Cluster konnte nicht starten',
     missing: {
       everything: 'Auf diesen Maschinen kannst du einen Cluster bauen',
@@ -76,7 +77,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     missing: 'noch nicht gespeichert',
     ready: 'bereiter Pod',
     requests: 'Anfragen',
-    raft: 'Raft-Replikation',
+    raft: 'ein etcd-Cluster',
     message: 'Nachricht',
     reply: 'Antwort',
     showMessages: 'Nachrichten unterwegs anzeigen',

@@ -13,6 +13,7 @@ import { drill } from './drill.ts';
 import { drillFindings } from './drill-findings.ts';
 import { drillRemedies } from './drill-remedies.ts';
 import { editor } from './editor.ts';
+import { election } from './election.ts';
 import { embed } from './embed.ts';
 import { exam } from './exam.ts';
 import { explanations } from './explanations.ts';
@@ -76,6 +77,7 @@ export const de: Catalogue = {
   drillRemedies,
   editor,
   dock,
+  election,
   embed,
   exam,
   explanations,

@@ -222,7 +222,7 @@ export const panel: Catalogue['panel'] = {
       external: { title: 'Externes etcd', about: 'etcd läuft auf drei eigenen Hosts und fällt unabhängig von den API-Servern aus.' },
       blank: { title: 'Leere Maschinen', about: 'Sieben leere Hosts reichen für einen HA-Cluster mit zwei Load Balancern.' },
     },
-    key: { 'load-balancer': 'Load Balancer', 'kube-apiserver': 'API-Server', etcd: 'etcd', pod: 'Deine Pods' },
+    key: { 'load-balancer': 'Load Balancer', 'kube-apiserver': 'API-Server', etcd: 'etcd', kubectl: 'Workstation', kubelet: 'Worker-Node' },
     customize: 'Anpassen …',
     back: 'Zu den Vorlagen',
     version: 'Kubernetes-Version',

@@ -55,8 +55,6 @@ export const story: Catalogue['story'] = {
     over: 'Wiederhergestellt',
   },
   steps: 'Ablauf des Failovers',
-  title: 'Failover',
-  close: 'Failover-Verlauf schließen',
   replay: 'Wahl ansehen',
   switchOn: (machine) => `${machine} einschalten`,
   heal: 'Netzwerk wiederherstellen',

@@ -37,6 +37,7 @@ export const visitors: Catalogue['visitors'] = {
     'no working node': 'kein funktionierender Node',
     'no rule for the Service': 'keine Regel für den Service',
     timeout: 'Timeout',
+    EOF: 'Verbindung geschlossen',
     'not found': 'nicht gefunden',
     'external name': 'Typ ExternalName',
     'no TCP port': 'kein TCP-Port',

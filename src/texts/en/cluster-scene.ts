@@ -6,7 +6,8 @@ export const english = {
   headline: {
     neutral: 'The cluster',
     starting: 'The cluster is starting',
-    resuming: 'The cluster is resuming',
+    resuming: 'The cluster is loading',
+    hidden: (machines: readonly string[]) => (machines.length === 1 ? `(${machines[0]} isn’t shown)` : `(${machines.length} worker nodes aren’t shown)`),
     notStarted: "The cluster couldn't start",
     missing: {
       everything: 'These machines are ready for you to build a cluster',
@@ -78,7 +79,7 @@ export const english = {
     missing: 'not stored yet',
     ready: 'ready pod',
     requests: 'requests',
-    raft: 'Raft replication',
+    raft: 'one etcd cluster',
     message: 'message',
     reply: 'response',
     showMessages: 'Show messages in transit',

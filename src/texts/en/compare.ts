@@ -45,8 +45,7 @@ export const english = {
     morePods: (count: number) => `and ${count} more`,
     end: 'End comparison',
   },
-  loops: 'scheduler, controllers',
-  noLeader: 'no leader',
+  picture: { label: 'The cluster’s control plane', leader: (machine: string) => `${machine} is the etcd leader`, noLeader: 'etcd has no leader' },
   verdicts: {
     starts: 'Starting…',
     works: 'kubectl works.',

@@ -19,30 +19,15 @@ export const english = {
   noResults: 'Check the spelling, or try a shorter word.',
   unknown: 'That page doesn’t exist, so you’re seeing the handbook’s first page.',
   made: 'This handbook was written by a language model. It describes Kubernetes 1.35.',
-  labels: {
-    users: 'Users: CLI, web UI, or API client',
-    rest: 'REST API',
-    controlPlaneNode: 'Control plane node',
-    numberedNode: (number: number) => `Control plane\nnode ${number}`,
-    apiServer: 'API server',
-    scheduler: 'Scheduler',
-    controllerManager: 'Controller\nmanager',
-    cloudControllerManager: 'Cloud\ncontroller\nmanager',
-    nodeComponents: 'kubelet, kube-proxy,\nand container runtime',
-    agents: 'kubelet and kube-proxy',
-    workerNode: 'Worker node',
-    kubelet: 'kubelet',
-    runtime: 'Container runtime',
-    pods: 'Pods',
-    clients: 'Users and worker nodes',
-    loadBalancer: 'Load balancer',
-    managers: 'Scheduler,\ncontroller\nmanager',
-    etcdHost: (number: number) => `etcd host ${number}`,
-    leader: 'etcd leader\n4. Commit',
-    follower: 'etcd follower',
-    write: '1. Write',
-    replicate: '2. Replicate',
-    acknowledge: '3. Confirm',
-    respond: '5. Respond',
+  labels: { write: '1. Write', replicate: '2. Replicate', acknowledge: '3. Confirm', commit: '4. Commit', respond: '5. Respond' },
+  /** The figures' text alternatives. */
+  figures: {
+    components:
+      'kubectl and a worker node connect to the API server on a control plane node. That node also runs the scheduler, the controller managers and etcd. Both nodes run a kubelet, containerd and kube-proxy.',
+    stacked:
+      'kubectl and three worker nodes connect through a load balancer to three control plane nodes. Each of those runs an API server, a scheduler, a controller manager and an etcd member.',
+    external:
+      'kubectl and three worker nodes connect through a load balancer to three control plane nodes. Their API servers use an etcd cluster on three other hosts.',
+    raft: 'The API server sends a write to the etcd leader, which replicates it to two followers. One confirms it, so the leader commits it and responds.',
   },
 };

@@ -4,7 +4,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 export const english = {
   title: 'Cluster map',
   showAll: 'Show all parts',
-  resuming: 'Resuming…',
+  resuming: 'Loading…',
   scenes: {
     label: 'Scene',
     more: 'More',
@@ -39,21 +39,11 @@ export const english = {
     worker: 'Worker nodes',
     host: 'Hosts',
   },
-  /** The map's margin notes. Each has room for two lines of about 26 characters. */
-  notes: {
-    workstation: 'Your terminal runs here',
-    balancers: 'Load balancers for the API',
-    apiServer: 'Serves the Kubernetes API',
-    loops: 'Schedules pods and maintains the desired state',
-    etcd: 'Stores every object',
-    agents: 'Every node has these three',
-    agentsAgain: 'Start containers, route traffic',
-    pods: 'Pods, by owner',
-    yourPods: 'Run your pods and add-ons',
-  },
+  /** The second line of a row's caption. It has room for about 28 characters. */
+  notes: { yourPods: 'Run your applications', balancers: 'Spread the API requests', planes: 'Manage the cluster' },
+  power: { off: (machine: string): string => `Power off ${machine}`, on: (machine: string): string => `Power on ${machine}` },
   tags: {
     notNode: 'not a node',
-    notNodeMeans: "Its kubelet only runs etcd, and doesn't register a Node",
     silent: ': unreachable',
     isolated: 'isolated',
     apart: (others: number): readonly [string, string] => ['cut off', ` with ${others} more`],
@@ -66,15 +56,16 @@ export const english = {
     cloudController: 'cloud controller',
     lease: "Its Lease expires after this time unless it's renewed",
     noLeader: 'no leader',
+    removed: 'removed',
     unsafe: 'unsafe',
     unsafeMeans: 'With --unsafe-no-fsync, a power failure loses acknowledged writes',
     term: (term: number): string => `term ${term}`,
   },
   quorum: {
-    held: 'Quorum',
-    lost: 'No quorum',
+    held: 'etcd has a quorum',
+    lost: 'etcd has no quorum',
     needs: (members: number): string => `needs ${members}`,
-    together: (together: number, members: number): string => `${together} of ${members} ${members === 1 ? 'member' : 'members'} reachable`,
+    together: (together: number, members: number): string => `${together} of ${members}`,
   },
   /** Screen reader text for a tile in the spotlight. */
   spot: {
@@ -87,6 +78,8 @@ export const english = {
   balancer: {
     name: 'load balancer',
     ready: (healthy: number, all: number): string => `${healthy} of ${all} ready`,
+    unaware: 'hasn’t noticed the failure yet',
+    unawareBriefly: 'hasn’t noticed yet',
     virtualIp: 'virtual IP',
     endpoint: 'API endpoint',
     unknown: 'unknown IP',

@@ -225,7 +225,7 @@ export const english = {
       external: { title: 'External etcd', about: 'etcd runs on three hosts of its own, so it fails separately from the API servers.' },
       blank: { title: 'Blank machines', about: 'Seven empty hosts are enough to build an HA cluster with two load balancers.' },
     },
-    key: { 'load-balancer': 'Load balancer', 'kube-apiserver': 'API server', etcd: 'etcd', pod: 'Your pods' },
+    key: { 'load-balancer': 'Load balancer', 'kube-apiserver': 'API server', etcd: 'etcd', kubectl: 'Workstation', kubelet: 'Worker node' },
     customize: 'Customize…',
     back: 'Back to presets',
     version: 'Kubernetes version',

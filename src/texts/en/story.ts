@@ -50,8 +50,6 @@ export const english = {
   sinceLoss: (ms: number) => `${seconds(ms)} s since the failure`,
   heads: { noQuorum: 'No quorum', waiting: 'No leader', led: 'The cluster survived', returning: 'Recovering', over: 'Recovered' },
   steps: 'Failover timeline',
-  title: 'Failover',
-  close: 'Close the failover timeline',
   replay: 'Replay the election',
   switchOn: (machine: string) => `Power on ${machine}`,
   heal: 'Restore the network',

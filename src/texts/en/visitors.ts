@@ -38,6 +38,7 @@ export const english = {
     'no working node': 'no working node',
     'no rule for the Service': 'no rule for the Service',
     timeout: 'timeout',
+    EOF: 'connection closed',
     'not found': 'not found',
     'external name': 'type ExternalName',
     'no TCP port': 'no TCP port',

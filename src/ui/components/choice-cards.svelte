@@ -99,7 +99,8 @@
   }
   /* Cards that show a verdict are disabled too, but they're meant to be read. */
   div:not(.judged) > :global(button:disabled) {
-    border-style: dashed;
+    border-color: transparent;
+    background: var(--off);
     color: var(--ink-soft);
   }
   .text {

@@ -1,7 +1,7 @@
 /** What a lesson's step asks the map to draw. */
 import type { SceneDetail } from '#lessons';
 
-/** The details that appear on the tiles. The quorum's seats take a row of their own, so only a step can ask for them. */
+/** The details that appear on the tiles. A step has to ask for the quorum's seats, which could give its answer away. */
 export const TILE_DETAILS: readonly SceneDetail[] = ['addresses', 'terms', 'leases', 'suffixes', 'logs'];
 
 export interface StepPicture {

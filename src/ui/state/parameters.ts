@@ -49,6 +49,8 @@ export interface PageParameters extends UrlSpec {
   readonly panels: readonly NamedPanel[];
   /** Whether this is an embed whose URL lists its panels. It then doesn't link to any other panel. */
   readonly isConfined: boolean;
+  /** Whether the URL names the terminal among its panels, or has commands to run. */
+  readonly opensTerminal: boolean;
   /** When the machines start: immediately, when the placeholder image is clicked, or when it scrolls into view. */
   readonly start: (typeof STARTS)[number];
   readonly theme: Theme;
@@ -276,6 +278,7 @@ export function readParameters(search: string): PageParameters {
     untainted: read.flag('untainted'),
     panels: named.length > 0 ? named : embed ? EMBEDDED_PANELS : PANELS,
     isConfined: embed && named.length > 0,
+    opensTerminal: named.includes('terminal') || read.text('run') !== null,
     start: read.choice('start', STARTS, 'auto') ?? 'auto',
     language: read.choice('lang', languagesOf(pageCourse()), ({ language }) => language),
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),

@@ -11,6 +11,7 @@ import { TILE_DETAILS, type StepPicture } from '../model/step-picture.ts';
 import { matchesTarget, spotOn, type ItemSpot, type MachineNames, type MapItem, type Spot } from '../model/spots.ts';
 import type { Beat } from '../model/trace/beats/beat.ts';
 import type { RequestTrace } from './lab/request-trace.svelte.ts';
+import type { DrawnCluster } from './lab/shown-picture.svelte.ts';
 
 /** A question that can be answered in the picture. */
 interface MapQuestion {
@@ -18,13 +19,15 @@ interface MapQuestion {
   readonly hint: string;
 }
 
-/** The beat that a command's replay is showing. */
+/** The beat that the replay of a command or an election is showing. */
 interface ReplayedBeat {
   readonly command: string;
   readonly beat: Beat;
   readonly index: number;
   /** What any beat of this replay points at, so that the map draws the same tiles throughout. */
   readonly targets: readonly string[];
+  /** The cluster as it was at this beat, if it differs in more than its pods. */
+  readonly cluster?: DrawnCluster;
   /** Returns the pods as they were at this beat. */
   rewind(pods: readonly PodObject[]): readonly PodObject[];
 }
@@ -62,6 +65,7 @@ export class Spotlight {
 
   /** Whether the map draws a detail. An embed without a lesson has them all, because the page around it may refer to any. */
   shows(detail: SceneDetail): boolean {
+    if (detail === 'quorum' && (!this.picture || this.isAllShown)) return true;
     const hasAll = this.isAllShown || (this.#isEmbedded && !this.picture);
     return (hasAll && TILE_DETAILS.includes(detail)) || (this.picture?.details.includes(detail) ?? false);
   }

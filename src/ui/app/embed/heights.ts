@@ -3,7 +3,7 @@
  * loops.
  */
 import { FIRST_CLUSTER, type ClusterSpec } from '#spec';
-import { layoutFor, VISITORS_PX, type MapLayout, type RowNeeds } from '../../features/cluster/map/layout.ts';
+import { LEGEND_PX, naturalLayout, PHONE_PX, TILE_PX, type RowNeeds } from '../../features/cluster/map/layout.ts';
 import { zoomOf } from '../../components/styles/zoom-of.ts';
 
 /** Preferred heights of the regions that have their own scrollbar. The lesson's height is fixed, so that its footer doesn't move. */
@@ -17,7 +17,8 @@ export const WANTED_PX = {
   lesson: 600,
   elsewhere: 380,
 } as const;
-const MAP = { leastPx: 200, mostPx: 900, stepPx: 4, headlinePx: 38, podLines: 1 };
+const MAP = { mostPx: 900, headlinePx: 38 };
+const NODE = { hasServer: false, hasEtcd: false, loops: 0, fronts: 0, agents: 3, mayHavePods: true, podLines: () => 0, hasVersions: false };
 
 /** Describes the rows of machines that the map would have for this spec, as input for the map's layout. */
 export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
@@ -25,22 +26,20 @@ export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
   const isExternal = topology === 'external';
   // Reserve room for the cluster that will be installed on the blank machines, so that the frame doesn't have to grow later.
   if (controlPlanes === 0) return rowsOf({ controlPlanes: 1, workers: Math.max(0, hosts.length - 1) });
-  return [
-    { machines: controlPlanes, hasPlane: true, hasEtcd: !isExternal, podLines: () => 0 },
-    { machines: isExternal ? etcdMembers : 0, hasPlane: false, hasEtcd: true, agents: 0, isNotNode: true, podLines: () => 0 },
-    { machines: workers, hasPlane: false, hasEtcd: false, podLines: () => MAP.podLines },
-    { machines: hosts.length, hasPlane: false, hasEtcd: false, hasNoPods: true, podLines: () => 0 },
-  ].filter(({ machines }) => machines > 0);
+  const rows: RowNeeds[] = [
+    { ...NODE, role: 'control-plane', machines: controlPlanes, hasServer: true, loops: 2, hasEtcd: !isExternal },
+    { ...NODE, role: 'etcd', machines: isExternal ? etcdMembers : 0, hasEtcd: true, agents: 0 },
+    { ...NODE, role: 'worker', machines: workers },
+    { ...NODE, role: 'host', machines: hosts.length, agents: 0 },
+  ];
+  return rows.filter(({ machines }) => machines > 0);
 }
 
-/** Returns the smallest height at which the map has normal spacing, and the same card sizes as it would with unlimited height. */
+/** Returns the height at which the map's tiles have two lines, or one on a narrow map, where they're stacked. */
 export function mapHeightPx(shape: Partial<ClusterSpec>, width: number): number {
-  const rows = rowsOf(shape);
-  const best = layoutFor({ width, height: Infinity }, rows);
-  const isWhole = (layout: MapLayout): boolean => !layout.isDense && layout.rows.every(({ form }, at) => form === best.rows[at]?.form);
-  let height = MAP.leastPx;
-  while (height < MAP.mostPx && !isWhole(layoutFor({ width, height }, rows))) height += MAP.stepPx;
-  return height + VISITORS_PX + MAP.headlinePx;
+  const tilePx = width < PHONE_PX ? TILE_PX.dense + 1 : TILE_PX.twoLines;
+  const { heightPx } = naturalLayout(width, rowsOf(shape), { hasVisitors: true, hasSeats: true, hasLogs: width >= PHONE_PX }, tilePx);
+  return Math.min(MAP.mostPx, heightPx) + LEGEND_PX + MAP.headlinePx + 2;
 }
 
 /** Publishes the preferred height as the document's `data-height`. serve-parent.svelte.ts sends it to the host. */

@@ -11,7 +11,6 @@
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import { STILL_HEADS, type StillHead } from './still-heads.ts';
   import StillPicture from './still-picture.svelte';
-  import { clusterDiagram, etcdDiagram, hostsDiagram } from './still-diagram.ts';
   import { isView } from '../../state/named-panels.ts';
   import { newClusterSpec } from '../../state/parameters.ts';
   import Button from '../../components/button.svelte';
@@ -19,9 +18,6 @@
 
   /** The height of the lab's header, task and collapsed terminal. Reserving it keeps the host page from shifting when the lab starts. */
   const AROUND_MAP_PX = 148;
-  /** The combined height of the title, the caption, the button and the line below it. */
-  const AROUND_DIAGRAM_PX = 170;
-  const PADDING_PX = 16;
   /** The default cluster spec. The lesson, task or URL can override each field. */
   const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
 
@@ -35,9 +31,6 @@
   let widthPx = $state(0);
   const shape = $derived({ ...SMALLEST, ...(kind ? head?.shape : newClusterSpec(parameters, true)) });
   const isEtcd = parameters.panels.find(isView) === 'etcd';
-  const diagram = $derived(
-    (shape.controlPlanes === 0 ? hostsDiagram : isEtcd ? etcdDiagram : clusterDiagram)(shape, widthPx - PADDING_PX, texts),
-  );
 
   async function readOwnFile(url: string): Promise<void> {
     const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
@@ -69,14 +62,14 @@
 
   $effect(() => {
     const labPx = isEtcd ? WANTED_PX.view : mapHeightPx(shape, widthPx) + AROUND_MAP_PX;
-    if (widthPx > 0) reportHeight(Math.max(labPx, diagram.height + AROUND_DIAGRAM_PX));
+    if (widthPx > 0) reportHeight(labPx);
   });
 </script>
 
 <main class="flex-column" bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
-  <StillPicture {diagram} />
+  <StillPicture {shape} {isEtcd} />
   <Button variant="primary" isLarge onclick={start}>
     {#if !problem}<Icon name="Play" />{/if}
     {problem ? componentTexts().retry : kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}

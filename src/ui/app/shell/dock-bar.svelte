@@ -57,7 +57,7 @@
     }
     terminals.choose(tab.id);
     if (showsPanel) router.open(undefined);
-    else if (isShut) onToggle();
+    terminals.unfold();
   }
 </script>
 

@@ -2,6 +2,9 @@
 <script lang="ts">
   import { frameTexts } from '#texts/en/frame.ts';
   import PowerOffLeader from '../../features/cluster/failover/power-off-leader.svelte';
+  import { tellsFailover } from '../../features/cluster/failover/show-failover.ts';
+  import NotLoaded from '../../features/cluster/map/not-loaded.svelte';
+  import Lazy from '../../components/lazy.svelte';
   import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
   import { FIRST_LESSON } from '../../model/lessons-about.ts';
   import { getViews } from '../../state/context.ts';
@@ -9,14 +12,21 @@
   import { isWelcoming, offersFirstLesson } from '../../state/welcome.ts';
   import Button from '../../components/button.svelte';
 
+  /** How long a failover is offered after it has ended, in lab time. */
+  const ENDING_SHOWN_MS = 20_000;
+  const loadFailover = () => import('../../features/cluster/failover/failover-buttons.svelte');
   const views = getViews();
   const { lab } = views;
   const texts = $derived(frameTexts().lessons);
-  const hasWelcome = $derived(isWelcoming(views));
+  const story = $derived(tellsFailover(views) ? lab.failover.story : undefined);
+  const hasFailover = $derived(
+    story !== undefined && (story.phase !== 'over' || lab.nowMs < story.lostAtMs + story.steps.at(-1)!.afterMs + ENDING_SHOWN_MS),
+  );
+  const hasWelcome = $derived(isWelcoming(views) && !hasFailover);
 </script>
 
 {#snippet start()}
-  <!-- A screen has one primary button. Start isn't primary while Resume or the button that recovers from a failover is shown. -->
+  <!-- A screen has one primary button. Start isn't primary while Resume is shown, or after a failover. -->
   {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
   <Button variant={isNext && 'primary'} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}>{texts.start}</Button>
 {/snippet}
@@ -30,6 +40,8 @@
     {@render start()}
     <PowerOffLeader />
   </div>
+{:else if story && hasFailover}
+  <div class="action flex-row"><Lazy load={loadFailover} props={{ story }} Failure={NotLoaded} /></div>
 {:else if offersFirstLesson(views) && !views.router.guide && lab.spec?.controlPlanes !== 0}
   <div class="action">{@render start()}</div>
 {/if}
@@ -39,6 +51,9 @@
   .welcome {
     gap: var(--s1) var(--s2);
     padding: var(--s0h) var(--s4) var(--s0h) 18px;
+  }
+  .action {
+    gap: var(--s2);
   }
   .text {
     flex: 1 1 300px;

@@ -9,7 +9,7 @@ import { pageCourse } from '../../state/page-course.ts';
 function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Router): string | undefined {
   if (stage === 'dashboard') return [dashboard.plural, dashboard.name].filter(Boolean).join('/');
   if (stage !== 'map') return stage === 'etcd' ? etcdKey : topicTitle;
-  if (replay) return frameTexts().replays[replay.of];
+  if (replay) return frameTexts().replays[replay.of === 'election-steps' ? 'election' : replay.of];
   return scene.show === 'cluster'
     ? undefined
     : `${mapTexts().scenes[scene.show]} ${(scene.show === 'node' || scene.show === 'service' ? scene[scene.show] : '') ?? ''}`.trim();

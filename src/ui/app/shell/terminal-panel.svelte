@@ -32,7 +32,7 @@
   let heightPx = $state(0);
   const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
   const texts = $derived(terminalTexts());
-  /** Whether the terminal is collapsed to its bar. It uses the measured height, because below some views the terminal starts collapsed. */
+  /** Whether the terminal is collapsed to its bar. It uses the measured height, because the page's layout may collapse it too. */
   const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
   const showsPanel = $derived(hasPanel && router.panel !== undefined);
 
@@ -40,14 +40,12 @@
     if (terminals.showRequestCount > 0 && untrack(() => showsPanel)) router.adjust({ panel: undefined });
   });
 
-  function unfold(): void {
-    if (isShut) terminals.unfold();
-  }
+  const unfold = (): void => terminals.unfold();
 
   const onToggle = (): void => (isShut ? unfold() : resizeTerminal(views, BAR_PX, pagePx()));
 </script>
 
-<section class="terminal flex-column" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
+<section class="terminal flex-column" class:one-line={isDock && isShut && !showsPanel} aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
   {#if !isFullHeight}<Grip {panel} {heightPx} />{/if}
   <DockBar {isDock} {isFullHeight} {showsPanel} {isShut} {onToggle} />
   {#if showsPanel}
@@ -82,6 +80,19 @@
     background: var(--term);
     color: var(--term-ink);
     overflow: clip;
+  }
+  /* The prompt shares its line with the bar. */
+  .one-line > :global(.bar) {
+    position: absolute;
+    z-index: 2;
+    right: 0;
+  }
+  .one-line > :global(.shell) {
+    padding-top: 6px;
+  }
+  .one-line > .paused,
+  .one-line > :global(.grip::before) {
+    display: none;
   }
   .paused {
     padding: 0 var(--s4);

@@ -14,16 +14,15 @@
   import PageTabs from './page-tabs.svelte';
   import { showsStrip } from './terminal-height.ts';
   import TerminalPanel from './terminal-panel.svelte';
-  import NotLoaded from '../../features/cluster/map/not-loaded.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
   import TimeBar from '../../features/cluster/time/time-bar.svelte';
   import TopBar from './top-bar.svelte';
   import ViewSwitch from '../../features/cluster/scenes/view-switch.svelte';
-  import { hasRoomForFailover } from '../../features/cluster/failover/room.ts';
+  import { playsOnMap } from '../../state/router/route.ts';
+  import { typeIntoTerminal } from './type-anywhere.ts';
   import MapStage from './map-stage.svelte';
 
-  const loadFailover = () => import('../../features/cluster/failover/failover-card.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
   const views = getViews();
@@ -55,6 +54,9 @@
 
   /** Whether one of the lab's views is showing, which have a band for one message and the switch among them. */
   const hasBand = $derived(hasLab && isView(router.stage) && !hasStrip && !layout.isEditorInFront && !learning.isExam);
+  /** The terminal is one line until it's used. Below the map, it starts open in a task, and if the URL asks for it. */
+  const isFolded = $derived(!terminals.isUnfolded && !(isOnMap && !learning.lesson && (session !== undefined || parameters.opensTerminal)));
+  const takesTyping = $derived(isOnMap && hasTerminal && hasDock && !parameters.readonly);
   const isLookingBack = $derived(lab.recording.shown !== undefined || (isOnMap && router.replay !== undefined));
 
   // A fault or another change doesn't end the welcome while the map is showing, because the map would move into its place.
@@ -65,6 +67,7 @@
   });
 </script>
 
+<svelte:window onkeydown={(event) => takesTyping && typeIntoTerminal(event, views)} />
 <div
   class="page"
   class:whole={router.stage !== 'map' || layout.isEditorInFront}
@@ -74,7 +77,7 @@
   class:large-terminal={hasStrip || (!hasView && hasTerminal)}
   class:in-lesson={isLearning && learning.lesson}
   class:reads-below-editor={layout.isEditorInFront && layout.isReadingStep}
-  class:unfolded={terminals.isUnfolded}
+  class:folded={isFolded}
   class:in-exam={learning.isExam}
   class:learning={isLearning}
   class:setting-up={learning.task?.phase === 'preparing'}
@@ -83,7 +86,8 @@
   class:no-terminal={!hasTerminal}
   class:panel-open={router.panel && !learning.isExam}
   class:explains={router.panel === 'selected'}
-  class:replaying={router.replay?.of === 'beats'}
+  class:overview={router.panel === 'selected' && !router.selection}
+  class:replaying={playsOnMap(router.replay)}
   class:terminal-shown={layout.isTerminalShown || !hasStage}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
@@ -116,9 +120,6 @@
       <ErrorBoundary class="time"
         >{#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<TimeBar />{/if}</ErrorBoundary
       >
-      {#if lab.failover.story && !lab.recording.shown && isOnMap && !session && !parameters.readonly && hasRoomForFailover(views)}
-        <Lazy load={loadFailover} props={{ story: lab.failover.story }} Failure={NotLoaded} />
-      {/if}
       {#if hasTerminal}<ErrorBoundary class="terminal"
           ><TerminalPanel isDock={hasDock} hasPanel={isDocked} isFullHeight={isTerminalFull} /></ErrorBoundary
         >{/if}

@@ -27,8 +27,9 @@
     justify-content: center;
     min-width: 0;
     padding: 0 var(--s3);
-    border: 1px dashed var(--accent);
-    border-radius: var(--radius-cell);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background: var(--panel);
     color: var(--accent);
     outline-offset: -2px;
   }
@@ -36,8 +37,8 @@
     background: var(--accent-soft);
   }
   button[aria-disabled='true'] {
-    border-color: var(--line-control);
-    background: none;
+    border-color: transparent;
+    background: var(--off);
     color: var(--ink-soft);
     cursor: default;
   }
@@ -45,7 +46,7 @@
     button::after {
       content: '';
       position: absolute;
-      inset: -14px 0 -4px;
+      inset: -10px 0 -8px;
     }
   }
 </style>

@@ -43,7 +43,7 @@ const mapOf = <T>(all: readonly T[], key: (item: T) => string): ReadonlyMap<stri
 
 const listOf = <T extends KubeObject>(all: readonly T[]): DrawnList<T> => ({ all, items: mapOf(all, keyOf), state: 'watching' });
 
-const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: MapPicture): DrawnCluster => ({
+export const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: MapPicture): DrawnCluster => ({
   spec: { topology },
   nowMs: wallMs,
   machines: mapOf(machines, ({ name }) => name),

@@ -90,11 +90,13 @@ function panelFrom(parts: readonly string[], panels: readonly { readonly name: s
 }
 
 function sceneFrom(options: URLSearchParams): Partial<Route> {
-  const of = (['election', 'request', 'beats'] as const).find((name) => name === options.get('replay'));
-  const show = SCENE_NAMES.find((name) => name === options.get('scene') && of !== 'beats') ?? 'cluster';
+  const of = (['election', 'request', 'beats', 'election-steps'] as const).find((name) => name === options.get('replay'));
+  const show = SCENE_NAMES.find((name) => name === options.get('scene') && of !== 'beats' && of !== 'election-steps') ?? 'cluster';
   const subjects = [...options].filter(([name]) => SUBJECTS.some((subject) => subject === name));
+  const scene = { show, ...Object.fromEntries(subjects) };
+  if (of === 'election-steps') return { scene, replay: { of } };
   const traceId = options.get('trace');
-  return { scene: { show, ...Object.fromEntries(subjects) }, replay: of && { of, ...(traceId && { traceId }) } };
+  return { scene, replay: of && { of, ...(traceId && { traceId }) } };
 }
 
 /** Returns undefined if the fragment names no view. The fields of other stages come from `previous`. `#help` means the handbook's guides. */

@@ -42,6 +42,8 @@ export interface Scene {
 export interface RecordingChoice {
   readonly of: 'election' | 'request';
   readonly traceId?: string;
+  /** Waits for an election after this term, which is about to begin. */
+  readonly afterTerm?: number;
   /** Runs an example if there's no request yet. */
   readonly mayRunExample?: boolean;
   /** Whether a lesson opened it, so that it starts at its outcome. */
@@ -60,7 +62,17 @@ export interface BeatsChoice {
   readonly isFromTerminal?: boolean;
 }
 
-export type ReplayChoice = RecordingChoice | BeatsChoice;
+/** The latest election, in a few steps on the map. */
+export interface ElectionChoice extends Pick<RecordingChoice, 'afterTerm' | 'isUnasked'> {
+  readonly of: 'election-steps';
+  readonly traceId?: never;
+}
+
+export type ReplayChoice = RecordingChoice | BeatsChoice | ElectionChoice;
+
+/** Whether a replay plays on the Cluster scene. Any other takes the scene's place. */
+export const playsOnMap = (replay: ReplayChoice | undefined): replay is BeatsChoice | ElectionChoice =>
+  replay?.of === 'beats' || replay?.of === 'election-steps';
 
 export function isSame(a: Selection | undefined, b: Selection): boolean {
   return a !== undefined && JSON.stringify(a) === JSON.stringify(b);
@@ -72,7 +84,7 @@ export interface Route {
   /** The page within the handbook, Learn, Practice or the drill. */
   readonly topic: string;
   readonly scene: Scene;
-  /** The open replay. A recording is shown instead of the scene, and a command's beats on the Cluster scene. */
+  /** The open replay. A recording is shown instead of the scene, and any other replay on the Cluster scene. */
   readonly replay: ReplayChoice | undefined;
   readonly dashboard: DashboardRoute;
   readonly etcdKey: string | undefined;

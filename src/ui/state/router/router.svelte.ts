@@ -4,7 +4,7 @@ import type { Learning } from '../learning.svelte.ts';
 import { SIDE_PANELS, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
 import { hashOf } from './hash.ts';
-import { FIRST_ROUTE, type Front, type MainPlace, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
+import { FIRST_ROUTE, playsOnMap, type Front, type MainPlace, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
 import { GUIDES_TOPIC, isAboutLab, OPEN_GUIDE_TOPIC } from './topics.ts';
 import { hasCourseContent } from '../offered.ts';
 
@@ -233,13 +233,18 @@ export class Router {
 
   openReplay(replay: ReplayChoice): void {
     const { scene } = this.#latest;
-    this.showScene(replay.of === 'beats' ? { ...scene, show: 'cluster' } : scene);
-    this.adjust({ replay, ...(replay.of === 'beats' && { panel: undefined, selection: undefined }) });
+    this.showScene(playsOnMap(replay) ? { ...scene, show: 'cluster' } : scene);
+    this.adjust({ replay, ...(playsOnMap(replay) && { panel: undefined, selection: undefined }) });
   }
 
-  /** Drops the open recording, but not a command's beats, which may just have replaced it. */
+  /** Drops the open recording, but not a replay on the map, which may just have replaced it. */
   dropRecording(): void {
-    if (this.#latest.replay?.of !== 'beats') this.adjust({ replay: undefined });
+    if (!playsOnMap(this.#latest.replay)) this.adjust({ replay: undefined });
+  }
+
+  /** Drops a replay, unless another one has replaced it. */
+  dropReplay(replay: ReplayChoice): void {
+    if (this.#latest.replay === replay) this.adjust({ replay: undefined });
   }
 
   /** Closes the replay. In a lesson it replaces the history entry, so that Back doesn't reopen the replay and pause the cluster again. */

@@ -36,7 +36,8 @@ export interface Shell {
   revealMark(mark: TerminalMark, isChosen: boolean): boolean;
   /** Puts a line at the prompt, without pressing Enter. */
   paste(line: string): void;
-  send(keys: string): void;
+  /** `isTyped` is true for the learner's own keys. */
+  send(keys: string, isTyped?: boolean): void;
   interrupt(): void;
   directory(): Promise<string | undefined>;
   /** Makes the tab open a new shell in place of one that has ended, as soon as the workstation is reachable. */
@@ -88,8 +89,11 @@ export class Terminals {
   shown = $state(1);
   /** The terminal's height. While it's undefined, the page's layout decides. Output never changes it. */
   heightPx = $state<number>();
-  /** Whether the terminal has been expanded. Below most views, it stays collapsed to its bar until it's first needed. */
-  isUnfolded = $state(false);
+  /** Whether the terminal is open outside lessons, and in the step on screen. Until it's first needed, it's one line. */
+  #isOpenInLab = $state(false);
+  #isOpenInStep = $state<boolean>();
+  /** Whether this device remembers that it's open. */
+  readonly #isKept: boolean;
   /** Lines to type into the first terminal once it's open. See `takeLines`. */
   waitingLines = $state.raw<readonly string[]>([]);
   /** The ID of the tab that was added for the waiting lines, because the first tab was busy. */
@@ -129,7 +133,9 @@ export class Terminals {
   readonly #sources = new SvelteSet<() => PendingCommands>();
   readonly pending = $derived([...this.#sources].map((read) => read()));
 
-  constructor({ isTranscript = false, isScreenReaderMode = keptText('screen-reader') === 'on' } = {}) {
+  constructor({ isTranscript = false, isScreenReaderMode = keptText('screen-reader') === 'on', isKept = false } = {}) {
+    this.#isKept = isKept;
+    this.#isOpenInLab = isKept && keptText('terminal') === 'open';
     this.isTranscript = isTranscript;
     this.isScreenReaderMode = isScreenReaderMode;
   }
@@ -304,11 +310,27 @@ export class Terminals {
   resize(heightPx: number, pagePx: number): void {
     this.#isHeightChosen = true;
     this.heightPx = Math.round(Math.min(mostPx(pagePx), Math.max(BAR_PX, heightPx)));
+    this.#keep(!this.isHidden);
   }
 
   unfold(): void {
     if (this.isHidden) this.resetHeight();
-    this.isUnfolded = true;
+    if (this.#isOpenInStep === undefined) this.#isOpenInLab = true;
+    else this.#isOpenInStep = true;
+    this.#keep(true);
+  }
+
+  get isUnfolded(): boolean {
+    return this.#isOpenInStep ?? this.#isOpenInLab;
+  }
+
+  /** Opens or folds the terminal for a lesson's new step. `undefined` returns to how it was in the Lab. */
+  startStep(isOpen: boolean | undefined): void {
+    this.#isOpenInStep = isOpen;
+  }
+
+  #keep(isOpen: boolean): void {
+    if (this.#isKept && !this.#session) keepChoice('terminal', isOpen ? 'open' : 'closed');
   }
 
   /** Shows the first tab, for when another part of the page types into it. */

@@ -17,7 +17,7 @@
 </script>
 
 {#if !parameters.embed && !parameters.readonly && !learning.session && (story || (lab.phase === 'ready' && leader))}
-  <section class="invitation" aria-label={texts.invitation}>
+  <section class="invitation" class:told={story} aria-label={texts.invitation}>
     {#if story}<Lazy load={loadReport} props={{ story }} />{/if}
     {#if !isUnderWay && leader}
       <p>
@@ -34,7 +34,12 @@
     border-top: 1px solid var(--line);
     padding: var(--s3) 0 var(--s0h);
   }
-  .invitation :global(p) {
+  .told {
+    border-top: 0;
+    margin-top: calc(-1 * var(--s2));
+    padding: 0 0 var(--s3);
+  }
+  p {
     margin-bottom: var(--s2);
   }
 </style>

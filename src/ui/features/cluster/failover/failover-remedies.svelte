@@ -37,7 +37,7 @@
     >
   {/if}
   {#if story.phase === 'led' && !router.replay && router.reaches('map') && !awaitsPrediction(learning)}
-    <Button onclick={() => router.openReplay({ of: 'election' })}>{storyTexts().replay}</Button>
+    <Button onclick={() => router.openReplay({ of: 'election-steps' })}>{storyTexts().replay}</Button>
   {/if}
 </div>
 

@@ -15,16 +15,22 @@
   const withoutPower = $derived(memberMachines(lab.machines).filter(({ state: lifecycle }) => lifecycle === 'off' || lifecycle === 'down'));
 </script>
 
+<div class="top wrapping-row">
 <p class="head flex-wrap" aria-hidden="true">
   {#if isOver}<b><Icon name="Check" /> {texts.heads.over}</b>{:else}
     <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
     <span class="clock fine-print">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
   {/if}
 </p>
-<FailoverSteps {story} />
 {#if !isOver}<FailoverRemedies {story} {withoutPower} />{/if}
+</div>
+<FailoverSteps {story} />
 
 <style>
+  .top {
+    justify-content: space-between;
+    gap: var(--s1) var(--s4);
+  }
   .head {
     align-items: baseline;
     gap: 0 var(--s2h);

@@ -6,8 +6,7 @@
   const { story }: { story: FailoverStory } = $props();
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-<div role="log" aria-label={storyTexts().steps} aria-live="polite" tabindex="0">
+<div role="log" aria-label={storyTexts().steps} aria-live="polite">
   <ol class="plain-list compact-text">
     {#each story.steps as step (step.key)}
       <li class="breakable" class:now={step === story.steps.at(-1)}>
@@ -19,20 +18,11 @@
 </div>
 
 <style>
-  /* The reversed direction keeps the newest step in view. */
-  div {
-    display: flex;
-    flex-direction: column-reverse;
-    margin-bottom: var(--s1);
-    overflow: auto;
-    outline-offset: -2px;
-  }
   ol {
-    margin-bottom: auto;
-    padding-top: var(--s1h);
+    padding-block: var(--s1);
   }
   li {
-    padding: var(--s0h) 0 var(--s0h) 52px;
+    padding-left: 52px;
     color: var(--ink-soft);
   }
   span {

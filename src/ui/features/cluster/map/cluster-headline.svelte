@@ -11,6 +11,8 @@
   import { clusterHeadline, machineTrouble } from './cluster-headline.ts';
   import SceneHeadline from './scene-headline.svelte';
 
+  /** `hidden` are the machines that the map doesn't draw. */
+  const { hidden = [] }: { hidden?: readonly string[] } = $props();
   const { lab, learning } = getViews();
   const diagnoses = followDiagnoses({ lab, learning });
   const leases = $derived.by(steady(() => leasesOfOthers(lab)));
@@ -37,4 +39,4 @@
   );
 </script>
 
-<SceneHeadline {now} {diagnosis} neutral={clusterSceneTexts().headline.neutral} />
+<SceneHeadline {now} {diagnosis} remark={hidden.length > 0 ? clusterSceneTexts().headline.hidden(hidden) : undefined} neutral={clusterSceneTexts().headline.neutral} />

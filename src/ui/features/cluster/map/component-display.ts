@@ -1,12 +1,9 @@
 /** Derives the state that the map shows for a component. If the machine is off, frozen or stuck, so is the component. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { mapTexts } from '#texts/en/map.ts';
-import { componentOf, displacedBy, isActiveLeader, stateStyle } from '#diagnoses';
+import { componentOf, displacedBy, isActiveLeader, isHost, stateStyle } from '#diagnoses';
 import { kindOf, lookOf, type ComponentKind } from '../../../components/component-kinds.ts';
 import type { ItemSpot } from '../../../model/spots.ts';
-
-/** The minimum card width at which half a card has room for an icon beside two lines, or for a badge beside one. */
-export const ROOMY_TILES_PX = 264;
 
 /** Whether a machine has no power. Its card says so once, and its tiles don't repeat it. */
 export const isOff = ({ state }: MachineInfo): boolean => state === 'off' || state === 'down';
@@ -32,6 +29,13 @@ export function componentDisplay(machine: MachineInfo, name: string): ComponentD
   const acts = isActiveLeader(component);
   const isDisplaced = acts && displacedBy(component) !== '';
   return { component, style: stateStyle(component.state), acts, isDisplaced, kind, hue: lookOf(kind).hue };
+}
+
+/** Whether etcd no longer lists a machine's member, and that member isn't running or starting. */
+export function isRemovedMember(machine: MachineInfo, members: readonly string[]): boolean {
+  const { component, style } = componentDisplay(machine, 'etcd');
+  const hasEnded = style.tone === 'off' || style.tone === 'failed';
+  return component.state === 'removed' || (hasEnded && members.length > 0 && !members.includes(machine.name) && !isHost(machine));
 }
 
 /** What a screen reader says about a tile's spot, after the tile's name and state. */

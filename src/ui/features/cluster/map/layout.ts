@@ -1,76 +1,49 @@
 /**
- * Decides how much of the cluster the map shows in a given space. Details are hidden one by one, and then the cards get more compact.
- * Every card keeps its state, its faults and the learner's pods. If that's too much, the map scrolls. All heights are fixed, so nothing is
- * measured. The result doesn't depend on what happens in the cluster, unless the learner's pods outgrow the lines that are kept for them.
+ * Fits the cluster into a given space. Every size follows from the height of a tile, which is as large as the space allows. Details are
+ * hidden before the tiles get small, and if the smallest don't fit, the map scrolls. Nothing is measured. The result doesn't depend on
+ * what happens in the cluster, unless the learner's pods outgrow the lines that are kept for them.
  */
 
-/** The details that are hidden as space runs out, in that order. `planeAgents` are the names of a control plane node's agents. */
-const DETAILS = ['systemPods', 'legend', 'planeAgents', 'log'] as const;
-
-export type Detail = Readonly<Record<(typeof DETAILS)[number], boolean>>;
-
-/** A level of detail at which the map can be drawn. */
-interface DetailLevel extends Detail {
-  /** Whether to use slim cards even if full cards would fit. */
-  readonly isSlim: boolean;
-  /** Components and gaps have the smallest height that fits their text. */
-  readonly isDense: boolean;
+/** What is hidden as space runs out. `planeAgents` are the names of a control plane node's agents. */
+export interface Detail {
+  readonly systemPods: boolean;
+  readonly legend: boolean;
+  readonly planeAgents: boolean;
+  readonly log: boolean;
 }
 
-const detailLevelWithout = (count: number, isSlim = false, isDense = false): DetailLevel => ({
-  ...(Object.fromEntries(DETAILS.map((name, at) => [name, at >= count])) as Detail),
-  isSlim,
-  isDense,
-});
-const DENSE = detailLevelWithout(DETAILS.length, true, true);
+interface DetailLevel extends Detail {
+  /** The lines that a worker node keeps for pods that may come. */
+  readonly keptPodLines: number;
+  /** The smallest tiles that this level is worth. */
+  readonly leastTilePx: number;
+}
+
+export const TILE_PX = { least: 20, dense: 25, twoLines: 32, most: 60 };
 const DETAIL_LEVELS: readonly DetailLevel[] = [
-  ...DETAILS.map((_, count) => detailLevelWithout(count)),
-  detailLevelWithout(DETAILS.length),
-  detailLevelWithout(DETAILS.length, true),
-  DENSE,
+  { systemPods: true, legend: true, planeAgents: true, log: true, keptPodLines: 2, leastTilePx: 46 },
+  { systemPods: false, legend: true, planeAgents: true, log: true, keptPodLines: 2, leastTilePx: 40 },
+  { systemPods: false, legend: false, planeAgents: true, log: true, keptPodLines: 2, leastTilePx: 38 },
+  { systemPods: false, legend: false, planeAgents: true, log: true, keptPodLines: 1, leastTilePx: 26 },
+  { systemPods: false, legend: false, planeAgents: false, log: true, keptPodLines: 1, leastTilePx: 22 },
+  { systemPods: false, legend: false, planeAgents: false, log: false, keptPodLines: 1, leastTilePx: TILE_PX.least },
 ];
+const PLAINEST = DETAIL_LEVELS.at(-1)!;
 
 /** The inputs that determine a row's size. */
 export interface RowNeeds {
   readonly machines: number;
-  /** Whether these are control plane nodes. */
-  readonly hasPlane: boolean;
-  readonly hasNoServer?: boolean;
-  /** The number of schedulers and controller managers on a control plane node. The default is 2. */
-  readonly loops?: number;
+  readonly role: 'load-balancer' | 'control-plane' | 'etcd' | 'worker' | 'host';
+  readonly hasServer: boolean;
   readonly hasEtcd: boolean;
-  /** The number of load balancing components (HAProxy, keepalived, kube-vip). Each takes a line. */
-  readonly fronts?: number;
-  /** Whether these are dedicated load balancers, whose cards are low and wide. */
-  readonly isBalancers?: boolean;
-  /** The number of node agents. The default is 3, and a single one is drawn like any other component. */
-  readonly agents?: number;
-  /** Whether these are etcd hosts. A narrow card needs a line to say that it isn't a node. */
-  readonly isNotNode?: boolean;
-  readonly hasNoPods?: boolean;
+  /** The numbers of schedulers and controller managers, of load balancing components, and of node agents. */
+  readonly loops: number;
+  readonly fronts: number;
+  readonly agents: number;
+  readonly mayHavePods: boolean;
   /** Returns the number of lines that the fullest machine's pods need at this width. */
   readonly podLines: (linePx: number, detail: Detail) => number;
-  readonly hasVersions?: boolean;
-}
-
-export interface RowLayout {
-  /** A `card` shows a machine's components and their connections. A `slim` card only lists them. */
-  readonly form: 'card' | 'slim';
-  /** The number of cards per line. A row with more machines wraps. */
-  readonly columns: number;
-  readonly widthPx: number;
-  readonly podLines: number;
-}
-
-export interface MapLayout extends DetailLevel {
-  readonly rows: readonly RowLayout[];
-  readonly gapPx: number;
-  /** Whether there are margin notes. That depends only on the width. */
-  readonly notes: boolean;
-  /** The height that is kept for the line below the map, even while it's empty. */
-  readonly footPx: number;
-  /** Whether there's enough spare height to draw the components larger. In a slim card, they then have two lines. */
-  readonly isRoomy: boolean;
+  readonly hasVersions: boolean;
 }
 
 /** What the map is asked to draw besides its rows. */
@@ -78,8 +51,54 @@ export interface Extras {
   /** Whether to draw etcd's logs and the legend, if they fit. */
   readonly hasLogs?: boolean;
   readonly hasSeats?: boolean;
+  readonly hasVisitors?: boolean;
+  /** Whether the learner built the path to the API servers. Its arrows need more room. */
+  readonly isOwnPath?: boolean;
   /** Whether a step has chosen its parts. Spare height then goes to larger tiles, and not to pods that may never come. */
   readonly isFew?: boolean;
+  /** Whether the picture is so small that it has icons instead of names. */
+  readonly isThumbnail?: boolean;
+}
+
+/** Heights in pixels. sheet.svelte passes them to the style sheets. */
+export interface Sizes {
+  readonly tile: number;
+  /** The space around a card's tiles. */
+  readonly gap: number;
+  readonly head: number;
+  readonly agentLine: number;
+  readonly podLine: number;
+  readonly podGap: number;
+  /** The workstation and the load balancer. */
+  readonly client: number;
+  /** The least distance between two rows. */
+  readonly wire: number;
+  /** How far etcd's band reaches beyond its tiles. */
+  readonly band: number;
+}
+
+export interface RowLayout {
+  /** The number of cards per line. A row with more machines wraps. */
+  readonly columns: number;
+  readonly widthPx: number;
+  readonly gapPx: number;
+  readonly podLines: number;
+  /** The distance from a card's top to the middle of its etcd tile. */
+  readonly etcdPx: number;
+}
+
+export interface MapLayout extends Detail {
+  readonly sizes: Sizes;
+  readonly rows: readonly RowLayout[];
+  /** The width of the margin for captions, or 0. With a margin, a card's agents and pods are below etcd, and otherwise above it. */
+  readonly marginPx: number;
+  /** The width that the rows and the clients share, beside the margin. */
+  readonly contentPx: number;
+  /** The height that is kept for the line below the map, even while it's empty. */
+  readonly footPx: number;
+  /** The least height of the drawing, without that line. */
+  readonly heightPx: number;
+  readonly isThumbnail: boolean;
 }
 
 /** The space for the map, including the legend's line. */
@@ -90,216 +109,224 @@ interface Size {
   readonly hasFoot?: boolean;
 }
 
-/** These sizes must match the map's style sheets. A component's height includes the gap above it. */
-const EDGES = { wide: 50, phone: 24, notes: 195 };
-const GAP = { card: 30, slim: 8 };
+/** Below this width, the map has narrow edges and no legend. */
+export const PHONE_PX = 600;
+const MARGIN = { px: 196, leastMapPx: 980 };
+const EDGE_PX = { wide: 20, phone: 8, above: 6 };
+const GAP_PX = { wide: 24, narrow: 8 };
 export const LEGEND_PX = 30;
 /** On a phone, few notes fit their tiles, so the line below the map has room for three. */
 const PHONE_FOOT_PX = 46;
-/** The heights of the workstation's row including its links (`head`), and of the links between two rows (`bus`). */
-const AROUND = { usual: { head: 64, bus: 28 }, dense: { head: 42, bus: 20 } };
-const PARTS = {
-  card: { frame: 35, sides: 22, part: 34, loops: 50, log: 27, agents: 12, agentLine: 18, pods: 4, podLine: 26 },
-  slim: { frame: 31, sides: 14, part: 28, loops: 28, log: 27, agents: 8, agentLine: 18, pods: 0, podLine: 26 },
-  dense: { frame: 24, sides: 14, part: 22, loops: 22, log: 0, agents: 4, agentLine: 16, pods: 0, podLine: 22 },
-};
-
-/** A load balancer's card. `inset` keeps the row's sides free, for a line that passes it. */
-const BALANCER = { maxWidth: 390, inset: 16, usual: { frame: 30, part: 28 }, dense: { frame: 24, part: 22 } };
-/** The minimum width at which a load balancer's components are side by side. */
-export const PAIRED_FRONTS_PX = 370;
-/** The extra height below the workstation's row, for the lanes and arrowheads of a path that the learner built. */
-export const OWN_PATH_PX = 12;
-
-/** The height of the visitors' row. */
-export const VISITORS_PX = 36;
-/** The height of the quorum's seats, and what they gain in a roomy map. */
-const SEATS_PX = { usual: 62, roomy: 20 };
-
-/** Below this width, the map has narrow edges and no legend. */
-const PHONE_PX = 600;
-const NOTES_MIN_PX = 980;
-/** The minimum card width at which a machine's name and state fit on one line, and all node agents fit on one line. */
+/** These heights must match the style sheets of the visitors' row, the seats below a row and a member's log. */
+const LINE_PX = { visitors: 34, seats: 26, log: 24 };
+/** From this width on, a card has all node agents on one line, and wide gaps to its neighbors. */
 export const WIDE_CARD_PX = 204;
-/** The minimum width at which a slim card has the scheduler and the controller manager side by side. */
-export const PAIRED_PX = 176;
-/** The minimum card width at which the agents' icons fit beside a machine's name and state. */
-export const HEAD_AGENTS_PX = 260;
+/** From this width on, a card has two tiles side by side. */
+const PAIRED_PX = 176;
 const TWO_AGENTS_PX = 140;
-/** A narrow card shows a fault on its lower edge. It always leaves this much room there, so that nothing moves when one starts. */
-const FAULT_TAG_PX = 5;
-/** The width of a version tag. */
-const VERSION_PX = 44;
-const SLIM_MIN_PX = 88;
-const CARD_MAX_PX = 340;
-/** What each line of a card gains in a roomy map, at most. */
-const ROOMY_LINE_PX = { card: 10, slim: 14 };
-/** The pod lines that a worker node keeps if there's room. */
-const KEPT_POD_LINES = 2;
+const CARD_PX = { thumbnail: 44, least: 92, besideMargin: 104, usual: 240, most: 380 };
+/** The width that the workstation and the load balancer need, side by side. */
+const CLIENTS_PX = 560;
+/** A narrow card shows a fault on its edge. It always leaves this much room there, so that nothing moves when one starts. */
+export const FAULT_TAG_PX = 5;
+export const VERSION_PX = 44;
 
-const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);
 const sharePx = (inner: number, machines: number, gapPx: number): number => Math.floor((inner - gapPx * (machines - 1)) / machines);
-const isPlaneRow = ({ hasPlane, hasEtcd }: RowNeeds): boolean => hasPlane || hasEtcd;
+const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Math.max(1, Math.floor((inner + gapPx) / (leastPx + gapPx)));
+const innerOf = (width: number): number => width - 2 * (width < PHONE_PX ? EDGE_PX.phone : EDGE_PX.wide);
+const isPlaneRow = ({ role }: RowNeeds): boolean => role === 'control-plane' || role === 'etcd';
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
-function footPx({ width, hasFoot }: Size, { legend }: Detail): number {
-  if (hasFoot && width < PHONE_PX) return PHONE_FOOT_PX;
-  return hasFoot || legend || width < NOTES_MIN_PX ? LEGEND_PX : 0;
+function sizesOf(tile: number, { isOwnPath, isThumbnail }: Extras): Sizes {
+  const isDense = tile <= TILE_PX.dense;
+  const gap = Math.min(8, 2 + 2 * Math.floor((tile - 14) / 12));
+  return {
+    tile,
+    gap,
+    head: isDense ? 18 : 24,
+    agentLine: isDense ? 16 : 18,
+    podLine: isDense ? 20 : 22,
+    podGap: isDense ? 2 : 4,
+    client: isThumbnail ? tile : Math.min(40, Math.max(TILE_PX.twoLines, tile)),
+    wire: isThumbnail ? 10 : Math.max(isOwnPath ? 20 : 14, Math.round(tile / 2)),
+    band: Math.max(3, gap - 1),
+  };
+}
+
+/** The space between a card's border and its tiles. */
+export const cardPaddingPx = (widthPx: number): number => (widthPx < WIDE_CARD_PX ? 4 : 9);
+
+/** The width of a card's tiles and of its lines of pods. */
+export const cardInnerPx = (widthPx: number): number => widthPx - 2 * (1 + cardPaddingPx(widthPx));
+
+/** Returns how many of a group's tiles are side by side, and their height. Half a card needs two lines for a name and a state. */
+export function tileGroup(count: number, widthPx: number, { tile }: Sizes): { readonly columns: number; readonly heightPx: number } {
+  if (count < 2 || widthPx < PAIRED_PX) return { columns: 1, heightPx: tile };
+  return { columns: 2, heightPx: tile < 24 ? tile : Math.max(tile, TILE_PX.twoLines) };
 }
 
 /** How many lines the kubelet, containerd and kube-proxy take in a card of this width. */
 export function agentLines(widthPx: number, hasVersions = false): number {
   const versionPx = hasVersions ? VERSION_PX : 0;
-  return widthPx >= WIDE_CARD_PX + 2 * versionPx ? 1 : widthPx >= TWO_AGENTS_PX + versionPx ? 2 : 3;
+  if (widthPx >= WIDE_CARD_PX + 2 * versionPx) return 1;
+  return widthPx >= TWO_AGENTS_PX + versionPx ? 2 : 3;
 }
-
-/** The width of a line of pods in a card. */
-export const podLinePx = ({ form, widthPx }: Pick<RowLayout, 'form' | 'widthPx'>): number => widthPx - PARTS[form].sides;
-
-const partsOf = (form: RowLayout['form'], { isDense }: DetailLevel): typeof PARTS.card => PARTS[isDense ? 'dense' : form];
 
 /** Whether a row's node agents are drawn as icons only. They keep their names if that takes no more height. */
-export function foldsAgents(row: Pick<RowNeeds, 'hasPlane' | 'agents' | 'hasVersions'>, widthPx: number, detail: Detail): boolean {
-  const savesHeight = widthPx >= HEAD_AGENTS_PX || agentLines(widthPx) > 1;
-  return savesHeight && row.hasPlane && !detail.planeAgents && !row.hasVersions && (row.agents ?? 3) === 3;
+export const foldsAgents = (row: Pick<RowNeeds, 'role' | 'agents' | 'hasVersions'>, widthPx: number, detail: Detail): boolean =>
+  row.role === 'control-plane' && !detail.planeAgents && !row.hasVersions && row.agents === 3 && agentLines(widthPx) > 1;
+
+/** What all rows of one layout share. */
+interface Frame {
+  readonly inner: number;
+  readonly hasMargin: boolean;
+  readonly isThumbnail: boolean;
+  readonly sizes: Sizes;
+  readonly level: DetailLevel;
 }
 
-/** Counts a card's lines of one tile, of the scheduler and controller managers, and of node agents. */
-function linesOf(row: RowNeeds, widthPx: number, detail: Detail): { parts: number; loops: number; agents: number } {
-  const { hasPlane, hasNoServer, hasEtcd, fronts = 0, loops = 2, agents = 3 } = row;
-  const lines = {
-    parts: Number(hasPlane && !hasNoServer) + Number(hasEtcd) + fronts + Number(agents === 1),
-    loops: hasPlane ? Math.ceil(loops / (widthPx >= PAIRED_PX ? 2 : 1)) : 0,
+function groupPx(count: number, widthPx: number, sizes: Sizes): number {
+  const { columns, heightPx } = tileGroup(count, widthPx, sizes);
+  return Math.ceil(count / columns) * (sizes.gap + heightPx);
+}
+
+/** The height of what any node has: its agents and its pods. A single agent is a tile like any other. */
+function nodePartsPx(row: RowNeeds, widthPx: number, podLines: number, { sizes, level }: Frame): number {
+  const { gap, agentLine, podLine, podGap } = sizes;
+  const podsPx = podLines > 0 ? gap + podLines * (podLine + podGap) - podGap : 0;
+  if (row.agents < 2) return podsPx + groupPx(row.agents, widthPx, sizes);
+  const lines = foldsAgents(row, widthPx, level) ? 1 : Math.max(1, agentLines(widthPx, row.hasVersions) - (3 - row.agents));
+  return podsPx + gap + lines * agentLine;
+}
+
+function podLinesOf(row: RowNeeds, widthPx: number, isWrapped: boolean, { level }: Frame): number {
+  const needed = row.podLines(cardInnerPx(widthPx), { ...level, systemPods: false });
+  if (!row.mayHavePods) return needed;
+  if (row.role === 'worker') return Math.max(needed, isWrapped ? 1 : level.keptPodLines);
+  return Math.max(needed, Number(row.role === 'control-plane' && level.systemPods));
+}
+
+type SizedRow = RowLayout & { readonly heightPx: number };
+
+function sizedRow(row: RowNeeds, columns: number, widthPx: number, gapPx: number, frame: Frame): SizedRow {
+  const { sizes, level, hasMargin, isThumbnail } = frame;
+  const { gap, tile, band } = sizes;
+  const lines = Math.ceil(row.machines / columns);
+  const podLines = podLinesOf(row, widthPx, lines > 1, frame);
+  const isBlank = row.role === 'host';
+  const headPx = (isThumbnail && !isBlank ? 0 : gap + sizes.head) + (isBlank && !isThumbnail ? gap + sizes.agentLine : 0);
+  const abovePx = 1 + headPx + sum([row.fronts, Number(row.hasServer), row.loops].map((count) => groupPx(count, widthPx, sizes)));
+  const nodePx = nodePartsPx(row, widthPx, podLines, frame);
+  const bandPx = row.hasEtcd ? band : 0;
+  const etcdPx = row.hasEtcd ? gap + tile + (level.log ? LINE_PX.log : 0) : 0;
+  // The band passes through a control plane node, and around an etcd host.
+  const insidePx = row.role === 'etcd' ? 0 : bandPx * (hasMargin ? 2 : 1);
+  const outsidePx = row.role === 'etcd' ? 2 * bandPx : bandPx * Number(!hasMargin);
+  const tagPx = widthPx < WIDE_CARD_PX && !isThumbnail ? FAULT_TAG_PX : 0;
+  const cardPx = abovePx + insidePx + etcdPx + nodePx + gap + 2 + tagPx;
+  const heightPx = lines * (cardPx + gapPx) - gapPx + outsidePx;
+  return { columns, widthPx, gapPx, podLines, heightPx, etcdPx: abovePx + insidePx / 2 + gap + tile / 2 };
+}
+
+/** A row that has to wrap uses the card width that minimizes its height. */
+function fitRow(row: RowNeeds, widestPx: number, frame: Frame): SizedRow {
+  const { inner, isThumbnail } = frame;
+  const narrowGapPx = isThumbnail ? GAP_PX.narrow / 2 : GAP_PX.narrow;
+  const inColumns = (columns: number): SizedRow => {
+    const isWide = columns === row.machines && sharePx(inner, columns, GAP_PX.wide) >= WIDE_CARD_PX;
+    const gapPx = isWide ? GAP_PX.wide : narrowGapPx;
+    return sizedRow(row, columns, Math.min(widestPx, sharePx(inner, columns, gapPx)), gapPx, frame);
   };
-  if (foldsAgents(row, widthPx, detail)) return { ...lines, agents: widthPx >= HEAD_AGENTS_PX ? 0 : 1 };
-  return { ...lines, agents: agents < 2 ? 0 : Math.max(1, agentLines(widthPx, row.hasVersions) - (3 - agents)) };
+  const leastPx = isThumbnail ? CARD_PX.thumbnail : CARD_PX.least;
+  if (row.machines <= columnsOf(inner, leastPx, narrowGapPx)) return inColumns(row.machines);
+  return (isThumbnail ? [leastPx] : [WIDE_CARD_PX, TWO_AGENTS_PX, leastPx])
+    .map((cardPx) => Math.ceil(row.machines / columnsOf(inner, cardPx, narrowGapPx)))
+    .map((lines) => inColumns(Math.ceil(row.machines / lines)))
+    .toSorted((a, b) => a.heightPx - b.heightPx)[0]!;
 }
 
-function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, detailLevel: DetailLevel): number {
-  if (row.isBalancers) {
-    const { frame, part } = BALANCER[detailLevel.isDense ? 'dense' : 'usual'];
-    return frame + part * (widthPx >= PAIRED_FRONTS_PX ? 1 : (row.fronts ?? 1));
-  }
-  const px = partsOf(form, detailLevel);
-  const { parts, loops, agents } = linesOf(row, widthPx, detailLevel);
-  const isNarrow = widthPx < WIDE_CARD_PX;
-  return (
-    px.frame +
-    // A blank machine needs one line to say that it's empty.
-    px.part * Math.max(parts, Number(row.hasNoPods === true && !row.hasPlane && agents === 0)) +
-    px.loops * loops +
-    (row.hasEtcd && detailLevel.log ? px.log : 0) +
-    (agents > 0 ? px.agents + px.agentLine * agents : 0) +
-    (podLines > 0 ? px.pods + px.podLine * podLines : 0) +
-    (isNarrow ? FAULT_TAG_PX : 0) +
-    (isNarrow && row.isNotNode ? px.agentLine + 2 : 0)
-  );
+function hasMarginAt(width: number, rows: readonly RowNeeds[]): boolean {
+  const inner = innerOf(width) - MARGIN.px;
+  const fits = (row: RowNeeds): boolean =>
+    isPlaneRow(row)
+      ? sharePx(inner, row.machines, GAP_PX.wide) >= WIDE_CARD_PX
+      : sharePx(inner, row.machines, GAP_PX.narrow) >= CARD_PX.besideMargin;
+  return width >= MARGIN.leastMapPx && rows.every(fits);
 }
 
-const rowHeight = (row: RowNeeds, layout: RowLayout, detailLevel: DetailLevel): number =>
-  Math.ceil(row.machines / layout.columns) * (cardHeight(row, layout, detailLevel) + GAP.slim) - GAP.slim;
-
-const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Math.max(1, Math.floor((inner + gapPx) / (leastPx + gapPx)));
-
-/** The least number of pod lines in a row's cards. A worker node always gets one, so that the map doesn't jump when its first pod arrives. */
-function keptPodLines(row: RowNeeds, linePx: number, detailLevel: DetailLevel): number {
-  const mayGetPods = !row.hasNoPods && (!isPlaneRow(row) || (row.hasPlane && detailLevel.systemPods));
-  return Math.max(Number(mayGetPods), row.podLines(linePx, { ...detailLevel, systemPods: false }));
+/** No card is much wider than a control plane node. */
+function widestCardPx(rows: readonly RowNeeds[], { inner, isThumbnail }: Frame): number {
+  if (isThumbnail) return CARD_PX.thumbnail;
+  const planes = rows.find(({ role }) => role === 'control-plane')?.machines ?? 1;
+  return Math.min(Math.max(CARD_PX.most, Math.floor(inner / 4)), Math.max(CARD_PX.usual, sharePx(inner, planes, GAP_PX.wide)));
 }
 
-/** Lays out the rows at minimum height. A row that has to wrap uses the card width that minimizes its height. */
-function leastRows(inner: number, rows: readonly RowNeeds[], detailLevel: DetailLevel): RowLayout[] {
-  const cardPx = sharePx(inner, Math.max(1, ...rows.map(({ machines }) => machines)), GAP.card);
-  const form = detailLevel.isSlim || cardPx < WIDE_CARD_PX ? 'slim' : 'card';
-  const widestPx = Math.max(CARD_MAX_PX, Math.floor(inner / 4));
-  return rows.map((row) => {
-    const inColumns = (columns: number): RowLayout => {
-      if (row.isBalancers) {
-        const widthPx = Math.min(BALANCER.maxWidth, sharePx(inner - 2 * BALANCER.inset, columns, GAP[form]));
-        return { form, columns, widthPx, podLines: 0 };
-      }
-      const widthPx = Math.min(widestPx, form === 'card' ? cardPx : sharePx(inner, columns, GAP.slim));
-      return { form, columns, widthPx, podLines: keptPodLines(row, podLinePx({ form, widthPx }), detailLevel) };
-    };
-    if (row.machines <= columnsOf(inner, SLIM_MIN_PX, GAP.slim)) return inColumns(row.machines);
-    return [WIDE_CARD_PX, TWO_AGENTS_PX, SLIM_MIN_PX]
-      .map((leastPx) => Math.ceil(row.machines / columnsOf(inner, leastPx, GAP.slim)))
-      .map((lines) => inColumns(Math.ceil(row.machines / lines)))
-      .toSorted((a, b) => rowHeight(row, a, detailLevel) - rowHeight(row, b, detailLevel))[0]!;
-  });
-}
-
-/** The height that a row gains if its components are drawn larger. */
-function roomyPx(row: RowNeeds, { form, widthPx, columns }: RowLayout, detail: Detail): number {
-  const { parts, loops, agents } = linesOf(row, widthPx, detail);
-  const lines = parts + loops + (form === 'card' ? Number(agents > 0) + 1 : 0);
-  return Math.ceil(row.machines / columns) * lines * ROOMY_LINE_PX[form];
-}
-
-/** Returns the layout at one level of detail, or undefined if it doesn't fit. */
-function tryLayout(size: Size, rows: readonly RowNeeds[], detailLevel: DetailLevel, { hasSeats, isFew }: Extras): MapLayout | undefined {
-  const inner = innerOf(size.width);
-  const machines = Math.max(1, ...rows.map((row) => row.machines));
-  const notes = size.width >= NOTES_MIN_PX && sharePx(inner - EDGES.notes, machines, GAP.card) >= WIDE_CARD_PX;
-  const least = leastRows(notes ? inner - EDGES.notes : inner, rows, detailLevel);
-  const { head, bus } = AROUND[detailLevel.isDense ? 'dense' : 'usual'];
-  const aroundPx = head + bus * (rows.length - 1) + (hasSeats ? SEATS_PX.usual : 0) + footPx(size, detailLevel);
-  let sparePx = size.height - aroundPx - sum(rows.map((row, at) => rowHeight(row, least[at]!, detailLevel)));
-  if (sparePx < 0) return undefined;
-  const layouts = least.map((layout, at): RowLayout => {
-    const row = rows[at]!;
-    if (isFew || isPlaneRow(row) || layout.podLines === 0 || layout.columns < row.machines) return layout;
-    const linePx = partsOf(layout.form, detailLevel).podLine;
-    const more = Math.max(0, Math.min(KEPT_POD_LINES - layout.podLines, Math.floor(sparePx / linePx)));
-    sparePx -= more * linePx;
-    return { ...layout, podLines: layout.podLines + more };
-  });
-  const isSlim = layouts.some(({ form }) => form === 'slim');
-  const mayGrow = isSlim ? isFew === true && !detailLevel.isDense : true;
-  const growthPx = sum(rows.map((row, at) => roomyPx(row, layouts[at]!, detailLevel))) + (hasSeats ? SEATS_PX.roomy : 0);
-  return {
-    ...detailLevel,
-    notes,
-    isSlim,
-    rows: layouts,
-    gapPx: isSlim ? GAP.slim : GAP.card,
-    footPx: footPx(size, detailLevel),
-    isRoomy: mayGrow && sparePx >= growthPx,
-  };
+function footPxOf({ width, hasFoot }: Size, { legend }: Detail): number {
+  if (hasFoot && width < PHONE_PX) return PHONE_FOOT_PX;
+  return hasFoot || legend || width < MARGIN.leastMapPx ? LEGEND_PX : 0;
 }
 
 /** Leaves out the details that aren't wanted, whatever the space. */
-const withExtras = (detailLevel: DetailLevel, { width }: Size, { hasLogs = false, isFew = false }: Extras): DetailLevel => ({
-  ...detailLevel,
-  systemPods: detailLevel.systemPods && !isFew,
-  legend: detailLevel.legend && hasLogs && width >= PHONE_PX,
-  log: detailLevel.log && hasLogs,
-  planeAgents: detailLevel.planeAgents || isFew,
+const withExtras = (level: DetailLevel, width: number, { hasLogs = false, isFew = false }: Extras): DetailLevel => ({
+  ...level,
+  systemPods: level.systemPods && !isFew,
+  legend: level.legend && hasLogs && width >= PHONE_PX,
+  log: level.log && hasLogs,
+  planeAgents: level.planeAgents || isFew,
+  keptPodLines: isFew ? 1 : level.keptPodLines,
 });
 
-/** Returns the most detailed layout that fits, or else the densest, with no limit on its height. */
-export function layoutFor(size: Size, rows: readonly RowNeeds[], extras: Extras = {}): MapLayout {
-  for (const detailLevel of DETAIL_LEVELS) {
-    const layout = tryLayout(size, rows, withExtras(detailLevel, size, extras), extras);
-    if (layout) return layout;
-  }
-  const densest = tryLayout({ ...size, height: Infinity }, rows, withExtras(DENSE, size, extras), { ...extras, isFew: true })!;
-  // An empty line below the map isn't worth scrolling for.
-  return { ...densest, footPx: size.hasFoot ? LEGEND_PX : 0 };
+function layoutAt(size: Size, rows: readonly RowNeeds[], extras: Extras, given: DetailLevel, tilePx: number): MapLayout {
+  const { isThumbnail = false } = extras;
+  const level = withExtras(given, size.width, extras);
+  const sizes = sizesOf(tilePx, extras);
+  const marginPx = hasMarginAt(size.width, rows) ? MARGIN.px : 0;
+  const frame = { inner: innerOf(size.width) - marginPx, hasMargin: marginPx > 0, isThumbnail, sizes, level };
+  const sized = rows.map((row) => fitRow(row, widestCardPx(rows, frame), frame));
+  const rowWidths = sized.map(({ columns, widthPx, gapPx }) => columns * (widthPx + gapPx) - gapPx);
+  const linesPx = (extras.hasVisitors ? LINE_PX.visitors : 0) + (extras.hasSeats && marginPx === 0 ? LINE_PX.seats : 0);
+  return {
+    ...level,
+    sizes,
+    rows: sized,
+    marginPx,
+    contentPx: Math.min(frame.inner, Math.max(marginPx > 0 ? CARD_PX.most : CLIENTS_PX, ...rowWidths)),
+    footPx: footPxOf(size, level),
+    heightPx: 2 * EDGE_PX.above + sizes.client + linesPx + sum(sized.map(({ heightPx }) => heightPx + sizes.wire)),
+    isThumbnail,
+  };
 }
 
-/** The layout when zoomed in: every machine has a full card with all of its pods, and the map scrolls. */
+/** Returns the most detailed layout that fits, with its largest tiles, or else the densest, with no limit on its height. */
+export function layoutFor(size: Size, rows: readonly RowNeeds[], extras: Extras = {}): MapLayout {
+  const fits = ({ heightPx, footPx }: MapLayout): boolean => heightPx + footPx <= size.height;
+  // Narrow cards would look like towers with the tallest tiles.
+  const mostPx = size.width < PHONE_PX ? 40 : TILE_PX.most;
+  for (const level of DETAIL_LEVELS) {
+    let layout = layoutAt(size, rows, extras, level, Math.min(mostPx, level.leastTilePx));
+    if (!fits(layout)) continue;
+    for (let tilePx = layout.sizes.tile + 2; tilePx <= mostPx; tilePx += 2) {
+      const larger = layoutAt(size, rows, extras, level, tilePx);
+      if (!fits(larger)) break;
+      layout = larger;
+    }
+    return layout;
+  }
+  // An empty line below the map isn't worth scrolling for.
+  return { ...layoutAt(size, rows, extras, PLAINEST, TILE_PX.least), footPx: size.hasFoot ? LEGEND_PX : 0 };
+}
+
+/** The layout with tiles of a given height, for a picture whose own height follows from it. */
+export const naturalLayout = (width: number, rows: readonly RowNeeds[], extras: Extras, tilePx: number): MapLayout =>
+  layoutAt({ width, height: Infinity }, rows, extras, { ...PLAINEST, planeAgents: tilePx > TILE_PX.dense + 1, log: true }, tilePx);
+
+/** The layout when zoomed in: every machine has a wide card with all of its pods, and the map scrolls. */
 export function zoomedInLayout(size: Size, rows: readonly RowNeeds[], extras: Extras = {}): MapLayout {
+  const layout = layoutAt(size, [], extras, DETAIL_LEVELS[0]!, TILE_PX.twoLines);
   const inner = innerOf(size.width);
-  const columns = columnsOf(inner, WIDE_CARD_PX, GAP.card);
-  const card = { form: 'card', columns, widthPx: Math.min(CARD_MAX_PX, sharePx(inner, columns, GAP.card)) } as const;
-  const detailLevel = withExtras(DETAIL_LEVELS[0]!, size, extras);
-  return {
-    ...detailLevel,
-    notes: false,
-    rows: rows.map(({ podLines }) => ({ ...card, podLines: podLines(podLinePx(card), detailLevel) })),
-    gapPx: GAP.card,
-    footPx: LEGEND_PX,
-    isRoomy: false,
-  };
+  const columns = columnsOf(inner, WIDE_CARD_PX, GAP_PX.wide);
+  const widthPx = Math.min(CARD_PX.most, sharePx(inner, columns, GAP_PX.wide));
+  const card = { columns, widthPx, gapPx: GAP_PX.wide, etcdPx: 0 };
+  const sized = rows.map(({ podLines }) => ({ ...card, podLines: podLines(cardInnerPx(widthPx), layout) }));
+  return { ...layout, rows: sized, marginPx: 0, contentPx: inner, footPx: LEGEND_PX };
 }

@@ -77,7 +77,9 @@
     border-top: var(--hair) solid var(--link);
   }
   .raft {
-    border-top: 4px double var(--link);
+    height: 12px;
+    border-radius: 4px;
+    background: color-mix(in srgb, var(--hue-etcd) 20%, var(--panel));
   }
   .dot {
     width: 9px;

@@ -1,31 +1,27 @@
-<!--
-  The line below the map: messages, a step's notes, the legend and buttons. If the layout keeps no room for it, a message
-  goes in the map's free corner instead, so that an outage or a pending pod doesn't move the machines.
--->
+<!-- The line below the map: its message, a step's notes, the legend and buttons. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { clusterSceneTexts } from '#texts/en/cluster-scene.ts';
   import { inActiveLanguage } from '#texts/languages.ts';
-  import { hasLostApi, type PodObject } from '#diagnoses';
   import { getViews } from '../../../state/context.ts';
   import type { MapLayout } from './layout.ts';
-  import PendingPods from './pending-pods.svelte';
   import TrafficHost from './traffic-host.svelte';
   import Lazy from '../../../components/lazy.svelte';
   import NotLoaded from './not-loaded.svelte';
   import type { Zoom } from './zoom.svelte.ts';
-  import { announceText } from '../../../components/announce.ts';
   import Icon from '../../../components/icon.svelte';
   import { isWelcoming } from '../../../state/welcome.ts';
 
   interface Props {
     zoom: Zoom;
-    pending: readonly PodObject[];
+    /** It's undefined if the layout keeps no room for this line. The message is then beside the load balancer. */
+    message: Snippet | undefined;
     canZoom: boolean;
     layout: MapLayout;
     /** Reports whether the line holds buttons. */
     onFilled: (isFilled: boolean) => void;
   }
-  const { zoom, pending, canZoom, layout, onFilled }: Props = $props();
+  const { zoom, message, canZoom, layout, onFilled }: Props = $props();
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
@@ -41,16 +37,7 @@
 </script>
 
 <div class="legend flex-row soft" style:min-height="{layout.footPx}px">
-  <div class="message" class:floating={layout.footPx === 0}>
-    {#if hasLostApi(lab.pods, lab.machines.values())}
-      <p class="wrong" title={lab.pods.problem} {@attach announceText}>
-        <Icon name="X" />
-        {texts.legend.unheard}
-      </p>
-    {:else if pending.length > 0}
-      <PendingPods pods={pending} />
-    {/if}
-  </div>
+  <div class="message">{@render message?.()}</div>
   <div class="start flex-row" bind:clientWidth={px.start}><TrafficHost /></div>
   {#if hasSpots}<Lazy load={loadSpotLine} props={{ isInMap: true }} Failure={NotLoaded} />{/if}
   {#if layout.legend && !lab.traffic?.isGraphShown}<Lazy load={loadKeys} props={{ hasLog: layout.log }} Failure={NotLoaded} />{/if}
@@ -133,29 +120,10 @@
   .zoom button:disabled {
     color: var(--line-control);
   }
-  .wrong {
-    color: var(--warn);
-    line-height: 15px;
-    white-space: normal;
-  }
   /* A phone has room for one thing. The headline reports an outage too. */
   @container scene (max-width: 599.98px) {
-    .legend:has(:global(.spot-line :is(p, ul))) .wrong {
+    .legend:has(:global(.spot-line :is(p, ul))) :global(.wrong) {
       display: none;
-    }
-  }
-  @container scene (min-width: 980px) {
-    .floating {
-      position: absolute;
-      z-index: 3;
-      top: var(--s2);
-      right: var(--s5);
-      max-width: calc(50% - 240px);
-    }
-    .floating .wrong {
-      padding: var(--s0h) var(--s2);
-      border-radius: var(--radius-small);
-      background: var(--warn-soft);
     }
   }
 </style>

@@ -1,97 +1,79 @@
 <!--
-  Draws request links as single lines behind the machines, and Raft links as double lines between etcd members. Busy links are thicker.
-  On a path that the learner built, the links in use are arrows, and the spare ones are dashed.
+  Draws the links. Busy ones are thicker. On a path that the learner built, the links in use are arrows, and the spare ones are dashed. A link
+  between etcd members has a line only if the band doesn't say all about it.
 -->
 <script lang="ts">
-  import { getViews } from '../../../state/context.ts';
+  import { getDrawing } from './drawing.ts';
   import type { LinkPath } from './link-paths.ts';
 
-  const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
-  const { router, messages } = getViews();
-  /**
-   * Whether a link works and has no fault. If not, its own branch is drawn as broken, while the trunk that it shares with other links
-   * stays normal.
-   */
+  const { paths }: { paths: readonly LinkPath[] } = $props();
+  const { live } = getDrawing();
+  const id = $props.id();
+  const selection = $derived(live?.router.selection);
+  const selected = $derived(selection?.kind === 'link' ? [selection.machine, selection.other] : []);
   const isHealthy = ({ isDead, isFailing, fault }: LinkPath): boolean => !isDead && !isFailing && fault === '';
-  const wires = $derived(
-    paths
-      .filter(({ kind, use, a }) => kind === 'request' && use === 'plain' && up.has(a))
-      .map((link) => (isHealthy(link) ? link.path : link.trunk))
-      .join(''),
-  );
-  const raft = $derived(paths.filter(({ kind }) => kind === 'raft'));
-  const requests = $derived(paths.filter(({ kind }) => kind === 'request'));
+
   /** Requests do reach a machine at which the path ends, so the link to it stays an arrow. */
   const isArrow = (link: LinkPath): boolean =>
     link.use === 'active' && !link.isDead && !link.isCut && !(link.isFailing && link.key.startsWith('backend/'));
-  const id = $props.id();
-  const selected = $derived(router.selection?.kind === 'link' ? [router.selection.machine, router.selection.other] : []);
+
+  /** Links may share a line, which should look healthy if any of them is. So those come last. */
+  const inOrder = (links: readonly LinkPath[]): LinkPath[] => links.toSorted((a, b) => Number(isHealthy(a)) - Number(isHealthy(b)));
 </script>
 
-{#snippet marked(links: readonly LinkPath[])}
-  {#each links as link (link.key)}
-    {@const { key, a, b, path, branch, use, isDead, isFailing, fault, isCut } = link}
-    {#if !isHealthy(link) && !isArrow(link)}
-      <path d={up.has(a) && use === 'plain' ? branch : path} class:dead={isDead || isFailing} class:ill={fault !== ''} class:cut={isCut} />
+{#snippet lines(links: readonly LinkPath[])}
+  {#each inOrder(links) as link (link.key)}
+    {@const { key, a, b, kind, path, use, isDead, isFailing, isInBand, fault, isCut } = link}
+    {#if isArrow(link)}
+      <path d={path} class="active" class:ill={fault !== ''} pathLength="1" marker-end="url(#{id})" data-wire />
+    {:else if !isInBand && !(kind === 'raft' && isDead)}
+      <path
+        d={path}
+        class={kind}
+        class:spare={use === 'spare' && isHealthy(link)}
+        class:busy={isHealthy(link) && live !== undefined && key in live.messages.dense}
+        class:dead={isDead || isFailing}
+        class:ill={fault !== ''}
+        class:cut={isCut}
+        data-wire
+      />
     {/if}
     <!-- A click target for the mouse only. Keyboard users select a link in either machine's panel. -->
-    {#if a && b}<path
-        d={branch}
+    {#if live && a && b}<path
+        d={path}
         role="presentation"
         class="target"
         class:selected={selected.includes(a) && selected.includes(b)}
         data-link={key}
-        onclick={() => router.select({ kind: 'link', machine: a, other: b })}
+        onclick={() => live.router.select({ kind: 'link', machine: a, other: b })}
         data-use={use}
       />{/if}
   {/each}
 {/snippet}
 
-<svg class="map-layer" aria-hidden="true">
-  <path d={wires} />
-  {#each requests.filter((link) => isHealthy(link) && link.key in messages.dense) as { key, path } (key)}<path
-      d={path}
-      class="dense"
-    />{/each}
-  {#each requests.filter((link) => link.use === 'spare' && isHealthy(link)) as { key, path } (key)}<path d={path} class="spare" />{/each}
-  {@render marked(requests)}
-  <marker {id} viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto">
+<svg class="map-layer below" aria-hidden="true">
+  <marker {id} viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="90">
     <polygon points="0,0 8,4 0,8" />
   </marker>
-  {#each requests.filter(isArrow) as { key, path, fault } (key)}
-    <path d={path} class="active" class:ill={fault !== ''} pathLength="1" marker-end="url(#{id})" />
-  {/each}
+  {@render lines(paths.filter(({ kind }) => kind === 'request'))}
 </svg>
-<svg class="above map-layer" aria-hidden="true">
-  {#each raft.filter(isHealthy) as { key, path, isLed } (key)}<path
-      d={path}
-      class="raft"
-      class:led={isLed}
-      class:dense={key in messages.dense}
-    />{/each}
-  {#each raft.filter(isHealthy) as { key, path } (key)}<path d={path} class="core" />{/each}
-  {@render marked(raft)}
-</svg>
+<svg class="map-layer above" aria-hidden="true">{@render lines(paths.filter(({ kind }) => kind === 'raft'))}</svg>
 
 <style>
+  .below {
+    z-index: -1;
+  }
   .above {
     z-index: 1;
   }
   path {
     fill: none;
     stroke: var(--link);
-    stroke-width: var(--hair);
+    stroke-width: calc(var(--hair) + 0.25px);
   }
-  /* A double line, made of a wide stroke with the background color drawn over its middle. */
   .raft {
-    stroke-width: 5px;
-  }
-  .core {
-    stroke: var(--bg);
-    stroke-width: 3px;
-  }
-  .led {
-    stroke: var(--accent);
+    stroke: var(--hue-etcd);
+    stroke-width: 2px;
   }
   .spare {
     stroke-dasharray: 5 4;
@@ -100,8 +82,6 @@
   .active {
     stroke: var(--accent);
     stroke-width: 2px;
-    /* The paths run through the centers of pixels, which would blur a line of this width. */
-    translate: -0.5px -0.5px;
     animation: draw 0.5s ease-out;
   }
   @keyframes draw {
@@ -116,7 +96,6 @@
     fill: var(--accent);
   }
   .dead {
-    stroke-width: 1.5px;
     stroke-dasharray: 2 5;
     stroke: var(--line-control);
   }
@@ -128,11 +107,8 @@
     stroke-width: 2px;
     stroke-dasharray: 6 4;
   }
-  .dense {
+  .busy {
     stroke-width: 3px;
-  }
-  .raft.dense {
-    stroke-width: 7px;
   }
   .target {
     stroke: var(--accent);

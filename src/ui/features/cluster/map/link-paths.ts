@@ -1,33 +1,19 @@
 /** Computes SVG paths between measured boxes for the path to the API servers, and for the links to and between etcd's members. */
 import { holdersOf, type ApiPath, type Entry } from '../../../model/api-path.ts';
-import {
-  acrossTo,
-  aroundTo,
-  withoutTrunk,
-  betweenMembers,
-  bottom,
-  downTo,
-  lineAbove,
-  overTo,
-  right,
-  shifted,
-  underAndAroundTo,
-  upTo,
-  type Box,
-  type Shape,
-} from './link-shapes.ts';
+import { across, alongRow, between, bottom, middleX, pathOf, reversed, union, type Box, type Shape } from './link-shapes.ts';
 
 /** A link of the map from machine `a` to machine `b`. */
-export interface LinkPath extends Shape {
+export interface LinkPath extends Pick<Shape, 'at' | 'roomPx'> {
   readonly key: string;
+  readonly path: string;
   readonly a: string;
   readonly b: string;
   /** A `request` link goes to an API server or to etcd. A `raft` link connects etcd members. */
   readonly kind: 'request' | 'raft';
   /** The end that sends messages; the other replies. */
   readonly sender: string;
-  /** Whether this is one of the etcd leader's Raft links. */
-  readonly isLed: boolean;
+  /** Whether etcd's band says all about this link, so that it needs no line. */
+  readonly isInBand: boolean;
   /** On a path that the learner built, a link carries the clients' requests (`active`) or doesn't (`spare`). Any other link is `plain`. */
   readonly use: 'plain' | 'active' | 'spare';
   /** Whether requests get no further: a backend fails its health check, or nothing responds at the address. */
@@ -39,7 +25,10 @@ export interface LinkPath extends Shape {
   readonly isCut: boolean;
 }
 
-/** `boxes` is keyed by machine name, by `etcd/<machine>` for etcd cards, by `/endpoint` for the endpoint's tile, and by `/quorum` for the seats. */
+/**
+ * `boxes` is keyed by machine name, by `etcd/<machine>` for etcd's tiles, and by `/quorum` for the seats. `/endpoint` is the endpoint's tile.
+ * Without an endpoint, the clients' links meet at `/junction`.
+ */
 interface LinkInput {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly path: ApiPath;
@@ -50,224 +39,178 @@ interface LinkInput {
   readonly etcdHosts: readonly string[];
   readonly workers: readonly string[];
   readonly leader: string | undefined;
-  /** The distance between the rightmost card and the vertical line to the workers. */
-  readonly marginPx: number;
+  /** How far etcd's band reaches beyond its tiles. */
+  readonly bandPx: number;
   isUp(machine: string): boolean;
   faultOf(a: string, b: string): { readonly label: string; readonly isCut: boolean } | undefined;
 }
 
+/** The distance between a row and a link that runs along it. */
+const ALONG_PX = { above: -6, below: 4 };
+/** The width over which the links to an external cluster meet its band. */
+const BAND_ENTRY_PX = 160;
+
 const boxesOf = (boxes: ReadonlyMap<string, Box>, names: readonly string[]): Box[] => names.flatMap((name) => boxes.get(name) ?? []);
-const lowest = (rows: readonly Box[]): number => Math.max(...rows.map(bottom));
-const middle = ({ x, width }: Box): number => x + width / 2;
-/** Whether a box is the leftmost in its row. The horizontal line above a row ends at its outermost boxes. */
-const isLeftmost = (box: Box, row: readonly Box[]): boolean => row.every((each) => middle(each) >= middle(box));
-const isRightmost = (box: Box, row: readonly Box[]): boolean => row.every((each) => middle(each) <= middle(box));
-
-/** The x coordinate of the vertical line from the load balancer to the workers. */
-export const edgeOf = ({ boxes, marginPx }: Pick<LinkInput, 'boxes' | 'marginPx'>): number =>
-  Math.max(...[...boxes.values()].map(right)) + marginPx;
-
-/** Returns an etcd member's box. If its card isn't drawn, the position is inferred from another machine. */
-function memberBox({ boxes, path: { members } }: LinkInput, name: string): Box | undefined {
-  const own = boxes.get(`etcd/${name}`);
-  const other = members.find((each) => boxes.has(`etcd/${each}`)) ?? '';
-  const [machine, beside, its] = [boxes.get(name), boxes.get(other), boxes.get(`etcd/${other}`)];
-  return own ?? (machine && beside && its && { ...its, x: its.x - beside.x + machine.x });
-}
-
-type AddLink = (
-  key: string,
-  a: string,
-  b: string,
-  ends: readonly [Box | undefined, Box | undefined],
-  draw: (from: Box, to: Box) => Shape,
-  state?: Partial<LinkPath>,
-) => void;
-
-/** The distance between the lines of two lanes where they meet a card, and of the lane below a row from that row. */
-const BESIDE_PX = 20;
-const BELOW_PX = 14;
-
-/** Returns how far down the gap between two rows a lane runs. Lines with different ends get their own lanes, to be told apart. */
-const laneShare = (lane: number, lanes: number): number => (lanes === 1 ? 0.5 : 0.25 + (0.35 * lane) / (lanes - 1));
-const isOuter = (box: Box, row: readonly Box[]): boolean => isLeftmost(box, row) || isRightmost(box, row);
-/** Whether the line from `from` to a row leads both ways, or straight on too. */
-const forks = (from: Box, row: readonly Box[]): boolean =>
-  row.some((each) => middle(each) < middle(from) + 1) && row.some((each) => middle(each) > middle(from) - 1);
-const markBelow = (box: Box): Pick<Shape, 'at'> => ({ at: { x: middle(box), y: bottom(box) + 8 } });
 const stateOf = ({ role }: Entry): Partial<LinkPath> => ({ use: role === 'holder' ? 'active' : 'spare' });
+const markBelow = (box: Box): Pick<Shape, 'at'> => ({ at: { x: middleX(box), y: bottom(box) + 8 } });
 
-/** The holder that a client reaches. In a split brain, that's one on its own side. */
-function holderFor({ path, isUp, faultOf }: LinkInput, client: string): string {
-  const names = holdersOf(path).map(({ machine }) => machine);
-  return names.find((name) => isUp(name) && !faultOf(client, name)?.isCut) ?? names[0] ?? '';
-}
+class Router {
+  readonly links: LinkPath[] = [];
+  readonly #input: LinkInput;
+  /** Whatever a link has to pass. */
+  readonly #cards: readonly Box[];
 
-/** Without an endpoint, the workstation connects to one API server. */
-function addDirectLink(input: LinkInput, add: AddLink): void {
-  const { boxes, workstation, path } = input;
-  const [holder] = holdersOf(path);
-  if (!holder || holder.machine === workstation || !path.server || !input.controlPlanes.includes(holder.machine)) return;
-  const balancers = boxesOf(boxes, input.balancers);
-  const draw = (from: Box, to: Box): Shape => {
-    // Pass idle load balancers on their left, and turn above their lanes.
-    const isBlocked = balancers.some(({ x }) => x < middle(from) + 8);
-    const lineY = balancers.length > 0 ? lineAbove(lowest(balancers), [to], 0.6) : lineAbove(bottom(from), [to], 0.5);
-    return withoutTrunk(downTo(isBlocked ? { ...from, width: 20 } : from, to, lineY, true, false));
-  };
-  const ends = [boxes.get(workstation), boxes.get(holder.machine)] as const;
-  add('workstation', workstation, holder.machine, ends, draw, { use: 'active', isFailing: holder.serves === 'nothing' });
-}
-
-/** Connects the workstation to the endpoint, and the endpoint to each machine that has its address or could take it over. */
-function addEntryLinks(input: LinkInput, add: AddLink, endpoint: Box): void {
-  const { boxes, workstation, path } = input;
-  const holder = holderFor(input, workstation);
-  const ends = [boxes.get(workstation), endpoint] as const;
-  if (path.kind === 'lab') return add('workstation', workstation, holder, ends, acrossTo);
-  // A fault shows on the next link, which belongs to one machine.
-  const state = { use: 'active', isFailing: holder === '', isDead: !input.isUp(workstation), fault: '', isCut: false } as const;
-  if (path.server) add('workstation', workstation, holder, ends, acrossTo, { ...state, ...(state.isFailing && markBelow(endpoint)) });
-  const entries = path.entries.filter(({ role }) => role !== 'unused');
-  const all = boxesOf(
-    boxes,
-    entries.map(({ machine }) => machine),
-  );
-  const topY = Math.min(...boxesOf(boxes, [...input.balancers, ...input.controlPlanes]).map(({ y }) => y));
-  const first = all.filter(({ y }) => y <= topY);
-  for (const entry of entries) {
-    const draw = (from: Box, to: Box): Shape =>
-      first.includes(to)
-        ? downTo(from, to, lineAbove(bottom(from), first, input.balancers.length > 0 ? 0.5 : 0.25), isOuter(to, first), forks(from, first))
-        : aroundTo(from, shifted(to, 2 * BESIDE_PX), edgeOf(input), lineAbove(to.y - BELOW_PX, [to], 0), true);
-    const isFailing = entry.role === 'holder' && entry.serves === 'nothing';
-    const card = boxes.get(entry.machine);
-    // Requests do arrive at a load balancer that forwards nothing, so its mark is where they would leave.
-    const isPassed = isFailing && input.balancers.includes(entry.machine) && input.isUp(entry.machine);
-    const mark = isPassed && card && !input.faultOf(workstation, entry.machine) && markBelow(card);
-    add(`entry/${entry.machine}`, workstation, entry.machine, [endpoint, card], draw, { ...stateOf(entry), isFailing, ...mark });
+  constructor(input: LinkInput) {
+    const { boxes, workers, balancers, controlPlanes, etcdHosts } = input;
+    this.#input = input;
+    this.#cards = boxesOf(boxes, [...workers, ...balancers, ...controlPlanes, ...etcdHosts, '/quorum']);
   }
-}
 
-/** Connects each load balancer to its backends. On a control plane node, only the holder's are drawn, because three sets don't fit. */
-function addBackendLinks(input: LinkInput, add: AddLink): void {
-  const { boxes, path, controlPlanes, balancers } = input;
-  const planes = boxesOf(boxes, controlPlanes);
-  const endpoint = boxes.get('/endpoint');
-  const isLab = (entry: Entry): boolean => path.kind === 'lab' && entry.role === 'holder';
-  const drawn = path.entries.filter(
-    ({ machine, role, backends }) => backends.length > 0 && (role === 'holder' || balancers.includes(machine)),
-  );
-  drawn.forEach((entry, lane) => {
-    const { machine } = entry;
-    const backends = entry.backends.filter((each) => each.machine !== machine && controlPlanes.includes(each.machine));
-    // The line that carries requests meets the card in its middle, where it continues to the API server.
-    const asidePx = BESIDE_PX * (entry.role === 'holder' || drawn[0]!.role === 'holder' ? lane : lane + 1);
-    const targets = boxesOf(
-      boxes,
-      backends.map((each) => each.machine),
-    ).map((box) => shifted(box, asidePx));
-    const draw = (from: Box, card: Box): Shape => {
-      if (controlPlanes.includes(machine)) {
-        const lineY = lineAbove(lowest(boxesOf(boxes, ['/endpoint', ...balancers])), planes, 0.55);
-        const towardPx = BESIDE_PX * Math.sign(card.x - from.x);
-        return overTo(shifted(from, towardPx), shifted(card, -towardPx), lineY);
-      }
-      const to = shifted(card, asidePx);
-      if (from.y > to.y) return upTo({ x: middle(from) - BESIDE_PX, y: from.y }, shifted(card, -BESIDE_PX), bottom(card) + BELOW_PX / 2);
-      // A spare lane on its own leaves room for a direct link below it, or for the mark of a dead end above it.
-      const spareShare = path.kind === 'direct' ? 0.25 : 0.65;
-      const share = entry.role === 'holder' || drawn.length > 1 ? laneShare(lane, drawn.length) : spareShare;
-      return downTo(from, to, lineAbove(bottom(from), planes, share), isOuter(to, targets), isLab(entry) || forks(from, targets));
-    };
-    const from = isLab(entry) ? endpoint : boxes.get(machine);
-    for (const { machine: server, isHealthy } of backends) {
-      const state = { ...(!isLab(entry) && stateOf(entry)), isFailing: !isHealthy };
-      add(`backend/${machine}/${server}`, machine, server, [from, boxes.get(server)], draw, state);
+  /** Connects the workstation to the endpoint, and the endpoint to each machine that has its address or could take it over. */
+  addEntries(endpoint: Box): void {
+    const { boxes, workstation, path, balancers, isUp, faultOf } = this.#input;
+    const holder = this.#holderFor(workstation);
+    const station = boxes.get(workstation);
+    const toEndpoint = station && across(station, endpoint);
+    if (path.kind === 'lab') return this.#add('workstation', workstation, holder, toEndpoint);
+    // A fault shows on the next link, which belongs to one machine.
+    const state = { use: 'active', isFailing: holder === '', isDead: !isUp(workstation), fault: '', isCut: false } as const;
+    if (path.server) this.#add('workstation', workstation, holder, toEndpoint, { ...state, ...(state.isFailing && markBelow(endpoint)) });
+    for (const entry of path.entries.filter(({ role }) => role !== 'unused')) {
+      const { machine } = entry;
+      const card = boxes.get(machine);
+      const isFailing = entry.role === 'holder' && entry.serves === 'nothing';
+      // Requests do arrive at a load balancer that forwards nothing, so its mark is where they would leave.
+      const isPassed = isFailing && balancers.includes(machine) && isUp(machine) && !faultOf(workstation, machine);
+      const given = { ...stateOf(entry), isFailing, ...(isPassed && card && markBelow(card)) };
+      this.#add(`entry/${machine}`, workstation, machine, this.#route(endpoint, card), given);
     }
-  });
-}
-
-/** Worker nodes use the endpoint, or without one the API server that the workstation uses. */
-function addWorkerLinks(input: LinkInput, add: AddLink): void {
-  const { boxes, path, controlPlanes, etcdHosts } = input;
-  const workers = boxesOf(boxes, input.workers);
-  const busY = lineAbove(
-    lowest(boxesOf(boxes, ['/endpoint', '/quorum', ...input.balancers, ...controlPlanes, ...etcdHosts])),
-    workers,
-    0.6,
-  );
-  const isDirect = path.kind === 'direct';
-  const isStraight = isDirect && etcdHosts.length === 0 && !boxes.has('/quorum');
-  const around = isDirect ? underAndAroundTo : aroundTo;
-  for (const name of input.workers) {
-    const holder = holderFor(input, name);
-    const server = isDirect && !controlPlanes.includes(holder) ? (controlPlanes[0] ?? '') : holder;
-    add(`worker/${name}`, server, name, [boxes.get(isDirect ? server : '/endpoint'), boxes.get(name)], (from, to) =>
-      isStraight ? downTo(from, to, busY, false) : around(from, to, edgeOf(input), busY, isLeftmost(to, workers)),
-    );
   }
-}
 
-/** Connects each API server to the etcd members on other machines that it's configured with. Those with the same members share a lane. */
-function addStoreLinks({ boxes, path, controlPlanes, etcdHosts }: LinkInput, add: AddLink): void {
-  const planesY = lowest(boxesOf(boxes, controlPlanes));
-  const hosts = boxesOf(boxes, etcdHosts);
-  const lanes = [...new Set(Object.values(path.stores).map(String))];
-  for (const [plane, stores] of Object.entries(path.stores)) {
-    const lane = lanes.indexOf(String(stores));
-    const asidePx = (BESIDE_PX / 2) * (lane - (lanes.length - 1) / 2);
-    for (const store of stores.filter((name) => controlPlanes.includes(name) || etcdHosts.includes(name)))
-      add(`store/${plane}/${store}`, plane, store, [boxes.get(plane), boxes.get(store)], (from, to) =>
-        etcdHosts.includes(store)
-          ? withoutTrunk(downTo(from, shifted(to, asidePx), lineAbove(planesY, hosts, laneShare(lane, lanes.length)), false))
-          : upTo({ x: middle(from) - BESIDE_PX, y: bottom(from) }, shifted(to, -BESIDE_PX), planesY + BELOW_PX),
-      );
+  /** Without an endpoint, the workstation connects to one API server, and the worker nodes join it on the way. */
+  addDirect(junction: Box): void {
+    const { boxes, workstation, path, controlPlanes } = this.#input;
+    const [holder] = holdersOf(path);
+    const station = boxes.get(workstation);
+    const isStationUsed = holder && holder.machine !== workstation && path.server && controlPlanes.includes(holder.machine);
+    if (isStationUsed && station) {
+      const down = this.#route(junction, boxes.get(holder.machine));
+      const state = { use: 'active', isFailing: holder.serves === 'nothing' } as const;
+      if (down) this.#add('workstation', workstation, holder.machine, down, { ...state, path: joined(across(station, junction), down) });
+    }
+    for (const name of this.#input.workers) {
+      const reached = this.#holderFor(name);
+      const server = controlPlanes.includes(reached) ? reached : (controlPlanes[0] ?? '');
+      const down = this.#route(junction, boxes.get(server));
+      const up = this.#route(junction, boxes.get(name));
+      if (down && up) this.#add(`worker/${name}`, server, name, up, { path: joined(reversed(down), up) });
+    }
   }
-}
 
-function addRaftLinks(input: LinkInput, add: AddLink): void {
-  const { boxes, faultOf, leader } = input;
-  const { members } = input.path;
-  const cards = new Map(members.map((name) => [name, memberBox(input, name)] as const));
-  const belowY = members.length > 0 ? lowest(boxesOf(boxes, members)) + 8 : 0;
-  // A link between members that aren't neighbors detours below the row. It turns down in the middle of the gap between two cards.
-  const [first, second] = cards.values();
-  const asidePx = first && second ? Math.round((second.x - right(first)) / 2) : 0;
-  // If the members' row wraps, there's no room for the Raft links.
-  if (new Set(boxesOf(boxes, members).map(({ y }) => y)).size > 1) return;
-  members.forEach((name, at) => {
-    members.slice(at + 1).forEach((other, between) => {
-      const isNext = between === 0;
-      // The members form a full mesh, but only the leader's links, links between neighbors and faulty links are drawn.
-      if (!isNext && name !== leader && other !== leader && !faultOf(name, other)) return;
-      add(`peer/${name}/${other}`, name, other, [cards.get(name), cards.get(other)], (a, b) =>
-        betweenMembers(a, b, isNext, belowY, asidePx),
-      );
+  addWorkers(endpoint: Box): void {
+    const { boxes, workers } = this.#input;
+    for (const name of workers) this.#add(`worker/${name}`, this.#holderFor(name), name, this.#route(endpoint, boxes.get(name)));
+  }
+
+  /** Connects each load balancer to its backends. On a control plane node, only the holder's are drawn, because three sets don't fit. */
+  addBackends(): void {
+    const { boxes, path, controlPlanes, balancers } = this.#input;
+    for (const entry of path.entries.filter(({ machine, role }) => role === 'holder' || balancers.includes(machine))) {
+      const { machine } = entry;
+      const isLab = path.kind === 'lab' && entry.role === 'holder';
+      const from = boxes.get(isLab ? '/endpoint' : machine);
+      for (const { machine: server, isHealthy } of entry.backends) {
+        if (server === machine || !controlPlanes.includes(server)) continue;
+        const state = { ...(!isLab && stateOf(entry)), isFailing: !isHealthy };
+        this.#add(`backend/${machine}/${server}`, machine, server, this.#route(from, boxes.get(server), ALONG_PX.above), state);
+      }
+    }
+  }
+
+  /** Connects each API server to the etcd members on other machines that it uses. If it uses all of an external cluster, one line leads to the band. */
+  addStores(): void {
+    const { boxes, path, controlPlanes, etcdHosts, bandPx, faultOf } = this.#input;
+    const hosts = boxesOf(boxes, etcdHosts);
+    const row = hosts.length > 1 ? union(hosts) : undefined;
+    const band = row && { x: middleX(row) - BAND_ENTRY_PX / 2, y: row.y - bandPx, width: BAND_ENTRY_PX, height: row.height };
+    const members = etcdHosts.filter((name) => path.members.includes(name));
+    for (const [plane, stores] of Object.entries(path.stores)) {
+      const card = boxes.get(plane);
+      const usesAll = members.length > 1 && members.every((name) => stores.includes(name));
+      const toBand = usesAll ? this.#route(band, card) : undefined;
+      for (const store of stores.filter((name) => controlPlanes.includes(name) || etcdHosts.includes(name))) {
+        const isShared = toBand && etcdHosts.includes(store) && !faultOf(plane, store);
+        this.#add(`store/${plane}/${store}`, plane, store, isShared ? reversed(toBand) : this.#route(card, boxes.get(store), ALONG_PX.below));
+      }
+    }
+  }
+
+  /** The members form a full mesh. The band stands for it, so a link needs a line only if it differs from what the band's breaks imply. */
+  addPeers(): void {
+    const { boxes, path, faultOf, leader } = this.#input;
+    const drawn = path.members.flatMap((name) => (boxes.has(`etcd/${name}`) ? { name, tile: boxes.get(`etcd/${name}`)! } : []));
+    drawn.forEach(({ name, tile }, first) => {
+      const later = drawn.slice(first + 1).filter((other) => Math.abs(other.tile.y - tile.y) < tile.height && other.tile.x > tile.x);
+      let isBroken = false;
+      later.forEach((other, skipped) => {
+        const fault = faultOf(name, other.name);
+        isBroken ||= faultOf(later[skipped - 1]?.name ?? name, other.name)?.isCut === true;
+        const isInBand = fault ? fault.isCut && isBroken : !isBroken;
+        const isFar = skipped > 0;
+        if (isFar && isInBand && name !== leader && other.name !== leader) return;
+        // A label goes in the first gap. Only the band's break itself gets one, and not each link that crosses it.
+        const gap = across(tile, this.#tileAfter(tile));
+        const below = { ...alongRow(tile, other.tile, ALONG_PX.below - 1), roomPx: 0, at: { x: gap.at.x, y: bottom(tile) + 3 } };
+        const shape = isFar && !isInBand ? below : { ...gap, points: across(tile, other.tile).points };
+        const given = { kind: 'raft', sender: other.name === leader ? other.name : name, isInBand } as const;
+        this.#add(`peer/${name}/${other.name}`, name, other.name, shape, isFar && isInBand ? { ...given, fault: '' } : given);
+      });
     });
-  });
+  }
+
+  /** The next etcd tile on the right, which may be that of a former member. */
+  #tileAfter(tile: Box): Box {
+    const tiles = [...this.#input.boxes].flatMap(([name, box]) => (name.startsWith('etcd/') ? box : []));
+    return tiles.filter(({ x, y }) => Math.abs(y - tile.y) < tile.height && x > tile.x).sort((a, b) => a.x - b.x)[0]!;
+  }
+
+  /** The holder that a client reaches. In a split brain, that's one on its own side. */
+  #holderFor(client: string): string {
+    const { path, isUp, faultOf } = this.#input;
+    const names = holdersOf(path).map(({ machine }) => machine);
+    return names.find((name) => isUp(name) && !faultOf(client, name)?.isCut) ?? names[0] ?? '';
+  }
+
+  /** `alongPx` says where the link runs if both boxes are in the same line. */
+  #route(from: Box | undefined, to: Box | undefined, alongPx = 0): Shape | undefined {
+    if (!from || !to) return undefined;
+    return from.y === to.y ? alongRow(from, to, alongPx) : between(from, to, this.#cards);
+  }
+
+  #add(key: string, a: string, b: string, shape: Shape | undefined, given?: Partial<LinkPath>): void {
+    if (!shape) return;
+    const { isUp, faultOf } = this.#input;
+    const fault = faultOf(a, b);
+    const { at, roomPx = Infinity } = shape;
+    const state = { isDead: !isUp(a) || !isUp(b), fault: fault?.label ?? '', isCut: fault?.isCut ?? false, isFailing: false };
+    const sender = key.startsWith('worker/') ? b : a;
+    this.links.push({ key, a, b, sender, kind: 'request', isInBand: false, use: 'plain', path: pathOf(shape), at, roomPx, ...state, ...given });
+  }
 }
+
+/** One path through two shapes, the second of which begins where the first ends. */
+const joined = (first: Shape, second: Shape): string => `${pathOf(first)}L${pathOf(second).slice(1)}`;
 
 /** Returns all links whose two ends have been measured. */
 export function linkPaths(input: LinkInput): LinkPath[] {
-  const { isUp, faultOf, leader } = input;
-  const lines: LinkPath[] = [];
-  const add: AddLink = (key, a, b, ends, draw, given) => {
-    const [from, to] = ends;
-    if (!from || !to) return;
-    const fault = faultOf(a, b);
-    const kind = key.startsWith('peer/') ? 'raft' : 'request';
-    const isLed = kind === 'raft' && (a === leader || b === leader);
-    const state = { isDead: !isUp(a) || !isUp(b), fault: fault?.label ?? '', isCut: fault?.isCut ?? false };
-    const sender = key.startsWith('worker/') || (isLed && b === leader) ? b : a;
-    lines.push({ key, a, b, sender, kind, isLed, use: 'plain', isFailing: false, ...draw(from, to), ...state, ...given });
-  };
-  const endpoint = input.boxes.get('/endpoint');
-  if (input.path.kind === 'direct') addDirectLink(input, add);
-  else if (endpoint) addEntryLinks(input, add, endpoint);
-  addBackendLinks(input, add);
-  addWorkerLinks(input, add);
-  addStoreLinks(input, add);
-  addRaftLinks(input, add);
-  return lines;
+  const router = new Router(input);
+  const junction = input.path.kind === 'direct' ? input.boxes.get('/junction') : undefined;
+  const endpoint = input.path.kind === 'direct' ? undefined : input.boxes.get('/endpoint');
+  if (junction) router.addDirect(junction);
+  if (endpoint) router.addEntries(endpoint);
+  router.addBackends();
+  if (endpoint) router.addWorkers(endpoint);
+  router.addStores();
+  router.addPeers();
+  return router.links;
 }

@@ -6,7 +6,7 @@
   /** The widths of one digit, and of a cell's border and gap. */
   const FIGURE_PX = 6.6;
   const FRAME_PX = 10;
-  const LEAST = 3;
+  const LEAST = 2;
   const MOST = 8;
 
   const newest = $derived(progress?.newest ?? 0);
@@ -25,9 +25,9 @@
     gap: 3px;
     height: 20px;
     /* The indexes change every second, so containment limits the reflow to this row. */
-    width: 100%;
+    width: calc(100% - 10px);
     contain: strict;
-    margin: 4px 0 3px;
+    margin: 0 5px 4px;
   }
   i {
     flex: 1;
@@ -35,6 +35,7 @@
     border: 1px solid var(--accent);
     border-radius: var(--radius-cell);
     background: var(--panel);
+    color: var(--ink);
     font: var(--text-small) / 18px var(--mono);
     letter-spacing: -0.05em;
     text-align: center;

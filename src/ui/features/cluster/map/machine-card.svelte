@@ -1,120 +1,142 @@
-<!-- A machine with what runs on it: the control plane's components, etcd, the node's agents and pods. -->
+<!-- A machine with what runs on it: load balancers, the control plane's components, etcd, pods and the node's agents. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { mapTexts } from '#texts/en/map.ts';
-  import { AGENTS, drawnComponents, ENDPOINT_COMPONENTS, machineRows, stateStyle } from '#diagnoses';
-  import PodLines from './pod-lines.svelte';
-  import { getViews } from '../../../state/context.ts';
+  import { AGENTS, drawnComponents, ENDPOINT_COMPONENTS, stateStyle, type MachineRow } from '#diagnoses';
+  import { isLit, podItem } from '../../../model/spots.ts';
   import RestartButton from '../faults/restart-button.svelte';
-  import { isOff, ROOMY_TILES_PX } from './component-display.ts';
-  import FrontPart from './front-part.svelte';
+  import type { Arrangement } from './arrangement.svelte.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import ComponentCard from './component-card.svelte';
-  import { isEtcdHost } from './drawn-parts.ts';
-  import { foldsAgents, HEAD_AGENTS_PX, PAIRED_PX, podLinePx, WIDE_CARD_PX, type MapLayout, type RowLayout } from './layout.ts';
+  import { isOff, isRemovedMember } from './component-display.ts';
+  import { getDrawing } from './drawing.ts';
+  import { LOOPS } from './drawn-parts.ts';
+  import EtcdCard from './etcd-card.svelte';
+  import FrontPart from './front-part.svelte';
+  import { cardInnerPx, cardPaddingPx, FAULT_TAG_PX, foldsAgents, tileGroup, WIDE_CARD_PX, type MapLayout, type RowLayout } from './layout.ts';
   import MachineHead from './machine-head.svelte';
-  import { isUrgent, machineTag } from './machine-tag.ts';
+  import { balancerTag, etcdHostTag, machineTag } from './machine-tag.ts';
   import NodeAgents from './node-agents.svelte';
-  import Note from './note.svelte';
-  import { linesNeeded, type PodGroup } from './pod-fit.ts';
-  import SteeringParts from './steering-parts.svelte';
-  import { isLit, podItem } from '../../../model/spots.ts';
-  import Icon from '../../../components/icon.svelte';
+  import { linesNeeded } from './pod-fit.ts';
+  import PodLines from './pod-lines.svelte';
 
   interface Props {
     machine: MachineInfo;
+    role: MachineRow['role'];
+    arrangement: Arrangement;
     boxes: Boxes;
-    /** The components to draw. */
-    names: readonly string[];
-    groups: readonly PodGroup[];
-    /** The machines on this machine's side of a network partition. It's empty for the largest side, and without a partition. */
-    apart: readonly string[];
     layout: MapLayout;
     rowLayout: RowLayout;
-    hasNotes: boolean;
     /** Whether the row wraps onto several lines. The card then takes only the lines that its own pods need. */
     wraps: boolean;
-    /** Whether a link brings requests to its API server. */
-    isAsked: boolean;
   }
-  const { machine, boxes, names, groups, apart, layout, rowLayout, hasNotes, wraps, isAsked }: Props = $props();
+
+  const { machine, role, arrangement, boxes, layout, rowLayout, wraps }: Props = $props();
+  const drawing = getDrawing();
+  const { sizes, isThumbnail } = $derived(layout);
   const width = $derived(rowLayout.widthPx);
-  const linePx = $derived(podLinePx(rowLayout));
-  const podLines = $derived(Math.min(rowLayout.podLines, wraps ? Math.max(1, linesNeeded(groups, linePx, layout)) : Infinity));
-  const isSlim = $derived(rowLayout.form === 'slim');
-  const isNarrow = $derived(width < WIDE_CARD_PX);
-  const { lab, spotlight } = getViews();
+  const innerPx = $derived(cardInnerPx(width));
   const style = $derived(stateStyle(machine.state));
-  const node = $derived(lab.drawn.nodes.items.get(machine.name));
-  const tag = $derived(machineTag(machine, node, lab.drawn.faults, apart, false));
-  const texts = $derived(mapTexts());
-  const allNames = $derived(drawnComponents(machine, lab.drawn.spec?.topology));
-  const agents = $derived(AGENTS.filter((name) => names.includes(name)));
+  const node = $derived(drawing.cluster.nodes.items.get(machine.name));
+  const apart = $derived(arrangement.groupOf(machine.name));
+  const tag = $derived.by(() => {
+    const { faults } = drawing.cluster;
+    if (role === 'load-balancer') return balancerTag(machine, arrangement.path, faults, apart);
+    const own = machineTag(machine, node, faults, apart, false);
+    return role === 'etcd' ? etcdHostTag(own, drawing.spotlight.shows('addresses')) : own;
+  });
+
+  const allNames = $derived(drawnComponents(machine, drawing.cluster.spec?.topology));
+  const names = $derived(arrangement.parts.componentsOn(machine));
+  const among = (wanted: readonly string[]): string[] => wanted.filter((name) => names.includes(name));
+  const fronts = $derived(among(ENDPOINT_COMPONENTS));
+  const loops = $derived(among(LOOPS));
+  const agents = $derived(among(AGENTS));
+  const hasServer = $derived(names.includes('kube-apiserver'));
+  const isRemoved = $derived(names.includes('etcd') && isRemovedMember(machine, arrangement.path.members));
+  const groups = $derived(arrangement.groups.get(machine.name) ?? []);
+  const podLines = $derived(Math.min(rowLayout.podLines, wraps ? Math.max(1, linesNeeded(groups, innerPx, layout)) : Infinity));
   const isFolded = $derived(
-    foldsAgents(
-      { hasPlane: machine.roles.includes('control-plane'), agents: agents.length, hasVersions: lab.drawn.versions.labels !== undefined },
-      width,
-      layout,
-    ),
+    foldsAgents({ role, agents: agents.length, hasVersions: drawing.cluster.versions.labels !== undefined }, width, layout),
   );
-  const hasHeadAgents = $derived(isFolded && width >= HEAD_AGENTS_PX);
-  const isWorker = $derived(machine.roles.includes('worker'));
-  const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down' && machine.state !== 'stuck');
+  const isReporting = $derived(!isOff(machine) && machine.state !== 'stuck');
+  const isEtcdLast = $derived(layout.marginPx === 0 && role !== 'etcd');
+  /** The line from the API server to etcd passes between the scheduler and the controller manager. Nothing else may be in its way. */
+  const isWiredToEtcd = $derived(
+    hasServer &&
+      names.includes('etcd') &&
+      (loops.length === 0 || (loops.length === 2 && tileGroup(2, width, sizes).columns === 2)) &&
+      !(isEtcdLast && agents.length + podLines > 0),
+  );
+
   const undrawn = () => [
     ...allNames.filter((name) => !names.includes(name)).map((component) => ({ machine: machine.name, component })),
     ...groups.flatMap(({ isSystem, pods }) => (isSystem ? pods.map(podItem) : [])),
   ];
-  const spot = $derived(spotlight.at({ machine: machine.name, isMachine: true }, undrawn));
+  const spot = $derived(drawing.spotlight.at({ machine: machine.name, isMachine: true }, undrawn));
   const boxName = $derived(machine.name);
 </script>
+
+{#snippet tiles(group: readonly string[], isWired = false)}
+  {@const { columns, heightPx } = tileGroup(group.length, width, sizes)}
+  {@const widthPx = (innerPx - (columns - 1) * sizes.gap) / columns}
+  <div class="tiles" class:wired={isWired && columns === 2}>
+    {#each group as name (name)}
+      {#if ENDPOINT_COMPONENTS.includes(name)}<FrontPart {machine} {name} path={arrangement.path} {widthPx} {heightPx} />
+      {:else}<ComponentCard {machine} {name} {widthPx} {heightPx} />{/if}
+    {/each}
+  </div>
+{/snippet}
+
+{#snippet etcd()}
+  <div class="store" class:in-band={role !== 'etcd'}>
+    <EtcdCard {machine} {boxes} {isRemoved} hasLog={layout.log} widthPx={innerPx} heightPx={sizes.tile} />
+  </div>
+{/snippet}
+
+{#snippet pods()}
+  {#if podLines > 0}<PodLines {groups} machine={machine.name} lines={podLines} linePx={innerPx} isStale={!isReporting} />{/if}
+{/snippet}
 
 <article
   aria-label={machine.name}
   class="machine {style.tone} flex-column"
-  class:slim={isSlim}
-  class:narrow={isNarrow}
-  class:tight={width < ROOMY_TILES_PX}
+  class:narrow={width < WIDE_CARD_PX}
   class:cordoned={node?.spec?.unschedulable}
-  class:hatched={!isReporting || style.tone === 'frozen'}
+  class:hatched={machine.state === 'stuck' || style.tone === 'frozen'}
   class:is-off={isOff(machine)}
-  class:head-agents={hasHeadAgents}
+  class:removed={isRemoved && role === 'etcd'}
   class:apart={apart.length > 0}
+  class:holder={tag.tone === 'holder'}
+  class:on-band={role === 'etcd'}
+  class:etcd-last={isEtcdLast}
   data-spot={isLit(spot) ? spot?.look : undefined}
   data-thing="machine"
   data-machine={machine.name}
   style:width="{width}px"
+  style:padding-inline="{cardPaddingPx(width)}px"
+  style:margin-top={role === 'worker' && width < WIDE_CARD_PX && !isThumbnail ? `${FAULT_TAG_PX}px` : undefined}
+  style:margin-bottom={role !== 'worker' && width < WIDE_CARD_PX && !isThumbnail ? `${FAULT_TAG_PX}px` : undefined}
   {@attach boxes.box(boxName)}
 >
-  {#if hasNotes}<b class="row-title"><Note isShown text={texts.rows[machineRows([machine])[0]!.role]} /></b>{/if}
-  <MachineHead {machine} {tag} {isNarrow} {spot} />
-  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone} truncated" aria-hidden="true"><Icon name={tag.mark} /> {tag.label}</p>{/if}
-  {#if machine.state === 'stuck'}
+  {#if !isThumbnail || role === 'host'}<MachineHead {machine} {tag} widthPx={width} {spot} isAbove={role === 'worker'} />{/if}
+  {#if machine.state === 'stuck' && drawing.live}
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
-    {#if allNames.length === 0}<p class="soft truncated">{isNarrow ? machine.address : texts.blank.card}</p>{/if}
-    {#each ENDPOINT_COMPONENTS.filter((name) => names.includes(name)) as name (name)}<FrontPart
-        {machine}
-        {name}
-        isTight={width < PAIRED_PX}
-      />{/each}
-    <SteeringParts
-      {machine}
-      {names}
-      {boxes}
-      {layout}
-      {width}
-      {hasNotes}
-      isHeadFree={isAsked && tag.tone === 'plain' && !ENDPOINT_COMPONENTS.some((name) => names.includes(name))}
-    />
-    {#if agents.length === 1}<ComponentCard {machine} name={agents[0]!} {isSlim} />
-    {:else if agents.length > 1}<NodeAgents {machine} names={agents} hasNotes={hasNotes && !hasHeadAgents} {width} {isFolded} />{/if}
-    {#if isNarrow && isEtcdHost(machine)}<p class="soft truncated" title={texts.tags.notNodeMeans}>{texts.tags.notNode}</p>{/if}
-    {#if podLines > 0}
-      <div class="part">
-        <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
-        <PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} />
+    {#if allNames.length === 0 && !isThumbnail}<p class="blank soft">{width < WIDE_CARD_PX ? machine.address : mapTexts().blank.card}</p>{/if}
+    {#if fronts.length > 0}{@render tiles(fronts)}{/if}
+    {#if hasServer || loops.length > 0}
+      <div class="plane flex-column" class:to-etcd={isWiredToEtcd}>
+        {#if hasServer}{@render tiles(['kube-apiserver'])}{/if}
+        {#if loops.length > 0}{@render tiles(loops, hasServer)}{/if}
       </div>
     {/if}
+    {#if names.includes('etcd') && !isEtcdLast}{@render etcd()}{/if}
+    {#if role === 'worker'}{@render pods()}{/if}
+    {#if agents.length === 1}{@render tiles(agents)}
+    {:else if agents.length > 1}<NodeAgents {machine} names={agents} {width} {isFolded} />{/if}
+    {#if role !== 'worker'}{@render pods()}{/if}
+    {#if names.includes('etcd') && isEtcdLast}{@render etcd()}{/if}
   {/if}
 </article>
 
@@ -122,91 +144,85 @@
   .machine {
     position: relative;
     flex: none;
-    gap: 8px;
-    padding: 7px 10px 10px;
+    gap: var(--gap);
+    padding-block: var(--gap) calc(var(--gap) + 1px);
     border: 1px solid var(--edge, var(--line));
     border-radius: var(--radius);
     background-color: var(--panel);
     box-shadow: var(--shadow);
   }
-  :global(.roomy) .machine {
-    gap: 12px;
-    padding-block: 9px 13px;
-  }
-  .slim {
-    gap: 4px;
-    padding: 6px 6px 7px;
+  .narrow,
+  :global(.dense) .machine {
     border-radius: 10px;
   }
-  :global(.dense) .machine {
-    gap: 2px;
-    padding-block: 3px 4px;
+  .on-band {
+    z-index: 1;
   }
-  .head-agents > :global(.agents) {
-    position: absolute;
-    top: 4px;
-    right: 7px;
-  }
-  .head-agents.slim > :global(.agents) {
-    top: 3px;
-    right: 4px;
-  }
-  :global(.dense) .head-agents.slim > :global(.agents) {
-    top: 1px;
-  }
-  .head-agents > :global(.title) {
-    margin-right: 64px;
-  }
-  .part {
+  .tiles {
     position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--gap);
   }
-  .narrow {
-    margin-bottom: 5px;
+  .plane {
+    position: relative;
+    gap: var(--gap);
   }
-  .urgent {
+  .store.in-band {
+    margin-block: var(--band);
+  }
+  .etcd-last > .store {
+    margin-block: auto 0;
+    padding-top: var(--band);
+  }
+  .blank {
+    padding-left: 2px;
+    line-height: var(--agent-line);
+    white-space: nowrap;
+  }
+  /* Short lines connect the scheduler and the controller manager to the API server, and the API server to etcd. */
+  .wired::before,
+  .to-etcd::before {
+    content: '';
     position: absolute;
-    z-index: 2;
-    inset: auto auto -10px 2px;
-    max-width: calc(100% - 4px);
-    padding: 0 3px;
-    border: 1px solid;
-    border-radius: 7px;
-    background: var(--panel);
-    line-height: 13px;
-    font-weight: 600;
-    letter-spacing: -0.04em;
+    border-left: var(--hair) solid var(--link);
   }
-  .is-off > .urgent {
-    color: var(--bad);
+  .wired::before {
+    inset: calc(-1 * var(--gap)) 25% 100%;
+    border-right: var(--hair) solid var(--link);
   }
-  .fault {
-    color: var(--warn);
+  .to-etcd::before {
+    inset: var(--s2) auto calc(-1 * (var(--gap) + var(--band))) calc(50% - var(--hair) / 2);
+  }
+  .is-off ::before {
+    display: none;
+  }
+  .holder {
+    border-color: var(--accent);
+    outline: 1px solid var(--accent);
   }
   .apart {
     outline: 1.5px dashed var(--warn);
-    outline-offset: 3px;
+    outline-offset: 2px;
   }
   .failed {
     border-color: var(--bad);
   }
-  .cordoned {
-    border: 1.5px dashed var(--line-control);
-  }
-  .off,
+  .cordoned,
   .frozen {
     border-style: dashed;
     border-color: var(--line-control);
+  }
+  .is-off {
+    background-color: var(--off);
     box-shadow: none;
+    color: var(--ink-soft);
   }
-  .row-title {
-    --ink-soft: var(--ink);
-    position: absolute;
-    top: 16px;
-    left: 10px;
-    font-size: var(--text);
-  }
-  .slim .row-title {
-    top: 12px;
-    left: 6px;
+  /* A machine whose member was removed isn't part of the cluster, whether it has power or not. */
+  .removed {
+    border: 1px dotted var(--line-control);
+    background-color: var(--bg);
+    box-shadow: none;
+    color: var(--ink-soft);
   }
 </style>

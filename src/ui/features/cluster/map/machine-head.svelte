@@ -1,138 +1,132 @@
-<!-- A machine card's header, with its name and its most important status. -->
+<!-- A machine card's header: its name, its most important status and its power button. A status that doesn't fit goes on the card's edge. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { parseNumberedName, stateStyle } from '#diagnoses';
-  import { mapTexts } from '#texts/en/map.ts';
-  import { getViews } from '../../../state/context.ts';
-  import { isSame } from '../../../state/router/route.ts';
-  import { isEtcdHost } from './drawn-parts.ts';
-  import { isUrgent, type MachineTag } from './machine-tag.ts';
   import Icon from '../../../components/icon.svelte';
   import type { ItemSpot } from '../../../model/spots.ts';
+  import { isSame } from '../../../state/router/route.ts';
+  import { getDrawing } from './drawing.ts';
+  import { cardInnerPx, WIDE_CARD_PX } from './layout.ts';
+  import { isUrgent, type MachineTag } from './machine-tag.ts';
+  import PowerButton from './power-button.svelte';
+  import { mayUsePower, POWER_PX } from './power.ts';
   import SpotBadge from './spot-badge.svelte';
   import SpotNote from './spot-note.svelte';
+  import { textWidth } from './text-width.ts';
+  import { MARK_PX } from './tile-fit.ts';
 
-  const { machine, tag, isNarrow, spot }: { machine: MachineInfo; tag: MachineTag; isNarrow: boolean; spot: ItemSpot | undefined } =
-    $props();
-  const { router } = getViews();
+  interface Props {
+    machine: MachineInfo;
+    tag: MachineTag;
+    widthPx: number;
+    spot: ItemSpot | undefined;
+    /** Whether the card's links begin at its lower edge, so that only the upper one is free. */
+    isAbove: boolean;
+  }
+
+  const { machine, tag, widthPx, spot, isAbove }: Props = $props();
+  const BETWEEN_PX = 6;
+  /** On a card that is narrower, a finger would hit the power button by mistake. A tap on the machine offers it instead. */
+  const LEAST_POWERED_PX = 112;
+  const { live, spotlight } = getDrawing();
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  const isSelected = $derived(isSame(live?.router.selection, selection));
   /** The name without its trailing number. Only this part is truncated, so the number stays visible. */
   const { stem } = $derived(parseNumberedName(machine.name));
+  const namePx = $derived(widthPx < WIDE_CARD_PX ? 12 : 13.5);
+  const besideNamePx = $derived(cardInnerPx(widthPx) - 2 - textWidth(machine.name, namePx, 600));
+  const hasPower = $derived(mayUsePower(live) && widthPx >= LEAST_POWERED_PX && besideNamePx >= POWER_PX);
+  const roomPx = $derived(besideNamePx - BETWEEN_PX - (hasPower ? POWER_PX : 0));
+  const whole = $derived(tag.label + (tag.more ?? ''));
+  const isWanted = $derived(tag.tone !== 'plain' || spotlight.shows('addresses') || isSelected);
+  const widthOf = (text: string): number => textWidth(text, 12, 600) + (tag.mark ? MARK_PX : 0);
+  const fitting = $derived(isWanted ? [whole, tag.label].find((text) => widthOf(text) <= roomPx) : undefined);
+  const isOnEdge = $derived(fitting === undefined && isUrgent(tag));
 </script>
 
-<button
-  type="button"
-  tabindex="-1"
-  class="title"
-  class:narrow={isNarrow}
-  aria-pressed={isSame(router.selection, selection)}
-  title="{tag.label}{tag.more ?? ''}"
-  onclick={() => router.select(selection)}
->
-  <b class="compact-text"><span class="stem">{stem}</span>{machine.name.slice(stem.length)}</b>
-  <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
-  {#if isNarrow}
-    {#if isUrgent(tag)}<span class="visually-hidden"> {tag.label}</span>
-    {:else if tag.tone === 'note'}<span class="mark"><Icon name={tag.mark} /><span class="visually-hidden"> {tag.label}</span></span>{/if}
-  {:else}
-    {#if tag.tone === 'plain' && isEtcdHost(machine)}<span class="not-node" title={mapTexts().tags.notNodeMeans}
-        >{mapTexts().tags.notNode}</span
-      >{/if}
-    <SpotNote {spot} keepsState={tag.tone !== 'plain'}
-      ><span class="tag {tag.tone}" class:address={tag.tone === 'plain'}
-        ><strong><span aria-hidden="true"><Icon name={tag.mark} /></span> {tag.label}</strong>{#if tag.more}<span class="more"
-            >{tag.more}</span
-          >{/if}</span
-      ></SpotNote
-    >
-  {/if}
-  <SpotBadge {spot} />
-</button>
+<div class="head flex-row">
+  <button type="button" tabindex="-1" class="title" aria-pressed={isSelected} title={whole} onclick={() => live?.router.select(selection)}>
+    <b style:font-size="{namePx}px"><span class="truncated">{stem}</span>{machine.name.slice(stem.length)}</b>
+    <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
+    <SpotNote {spot} keepsState={tag.tone !== 'plain'}>
+      {#if fitting !== undefined}<span class="tag {tag.tone}"><Icon name={tag.mark} />{fitting}</span>
+      {:else if tag.tone !== 'plain'}
+        {#if !isOnEdge && roomPx >= MARK_PX - BETWEEN_PX}<Icon name={tag.mark} />{/if}<span class="visually-hidden">{tag.label}</span>
+      {/if}
+    </SpotNote>
+    <SpotBadge {spot} />
+  </button>
+  {#if hasPower}<PowerButton {machine} />{/if}
+</div>
+{#if isOnEdge}
+  <p class="urgent tag {tag.tone}" class:above={isAbove} aria-hidden="true">
+    {#if widthOf(tag.label) <= widthPx - 12}<Icon name={tag.mark} />{/if}<span class="truncated">{tag.label}</span>
+  </p>
+{/if}
 
 <style>
+  .head {
+    flex: none;
+    gap: var(--s1);
+    height: var(--card-head);
+  }
   .title {
+    flex: 1;
     display: flex;
-    align-items: baseline;
+    align-items: center;
     justify-content: space-between;
-    gap: var(--s2);
-    height: 18px;
-    margin: -1px -4px;
-    padding: 0 4px;
+    min-width: 0;
+    height: 100%;
+    padding-left: 2px;
     border-radius: 5px;
-    color: var(--ink);
     text-align: left;
     white-space: nowrap;
-    overflow: hidden;
   }
   .title[aria-pressed='true'] {
-    box-shadow: inset 0 0 0 2px var(--accent);
+    box-shadow: 0 0 0 2px var(--accent);
   }
   .title > :global(.spot-note) {
+    margin-left: 6px;
     text-align: right;
   }
-  .not-node {
-    flex: 1 0 auto;
-  }
-  :global(.few) .title:not(.narrow) b {
-    font-size: var(--text);
-  }
-  .mark {
-    margin-right: 4px;
-    flex: none;
-  }
   b {
-    flex: none;
-    font-weight: 600;
-    letter-spacing: -0.01em;
-  }
-  :global(.dense) .title {
-    margin-block: -1px -2px;
-  }
-  .narrow {
-    margin-inline: 0 -5px;
-    padding: 0;
-  }
-  .stem {
-    color: inherit;
-  }
-  .narrow b {
-    flex: 0 1 auto;
     display: flex;
     min-width: 0;
-    font-size: var(--text-small);
-    letter-spacing: -0.04em;
+    font-weight: 600;
+    line-height: 18px;
   }
-  span {
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .tag {
+    display: inline-flex;
+    align-items: center;
+    gap: 3px;
     color: var(--ink-soft);
-  }
-  /* Text that doesn't fit wraps to a hidden second line. */
-  .tag:not(.address) {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    min-width: 0;
-    height: 18px;
-  }
-  .more {
-    white-space: pre;
-  }
-  strong {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    font-weight: inherit;
-  }
-  .fault,
-  .state strong,
-  .note strong {
     font-weight: 600;
   }
-  :global(.is-off) .state :is(strong, span) {
+  .plain,
+  .remark {
+    font-weight: 400;
+  }
+  .fault {
+    color: var(--warn);
+  }
+  .holder {
+    color: var(--accent);
+  }
+  :global(.is-off:not(.removed)) .state {
     color: var(--bad);
   }
-  .fault,
-  .fault span {
-    color: var(--warn);
+  .urgent {
+    position: absolute;
+    z-index: 2;
+    inset: auto auto -12px 2px;
+    max-width: calc(100% - 4px);
+    padding: 0 2px;
+    border: 1px solid;
+    border-radius: 7px;
+    background: var(--panel);
+    line-height: 13px;
+  }
+  .above {
+    inset: -12px auto auto 2px;
   }
 </style>

@@ -1,20 +1,22 @@
 /** Chooses the tag next to a machine's name: its most important status, or else its IP address. */
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
+import { clusterSceneTexts } from '#texts/en/cluster-scene.ts';
 import { mapTexts } from '#texts/en/map.ts';
 import { nodeStatusLabels, shortName, stateStyle, type NodeObject } from '#diagnoses';
+import type { ApiPath } from '../../../model/api-path.ts';
 import { dateFaultLabel, diskFaultOf, diskFaultLabel } from '../../../model/fault-groups.ts';
 import type { IconName } from '../../../components/icons.ts';
 
 /**
- * The tone is `fault` for a problem, `state` if the machine is off, frozen or booting, `note` for a scheduling restriction, and otherwise
- * `plain`.
+ * The tone is `fault` for a problem, `state` if the machine is off, frozen or booting, `note` for a scheduling restriction, `holder` for the
+ * load balancer in use, `remark` for what else a machine is, and `plain` for its address.
  */
 export interface MachineTag {
   readonly mark: IconName | '';
   readonly label: string;
   /** Extra text that is shown if it fits. */
   readonly more?: string;
-  readonly tone: 'fault' | 'state' | 'note' | 'plain';
+  readonly tone: 'fault' | 'state' | 'note' | 'holder' | 'remark' | 'plain';
 }
 
 /**
@@ -65,3 +67,19 @@ export function machineTag(
   if (label[0]) return { mark: 'Ban', label: label[0], tone: 'note' };
   return { mark: '', label: machine.address, tone: 'plain' };
 }
+
+/** A load balancer's tag is its part in the path. Its components show their own states. */
+export function balancerTag(machine: MachineInfo, path: ApiPath, faults: readonly LabFault[], apart: readonly string[]): MachineTag {
+  const texts = clusterSceneTexts().path;
+  const own = machineTag({ ...machine, components: [] }, undefined, faults, apart, false);
+  if (isUrgent(own)) return own;
+  const { role = 'unused', serves } = path.entries.find((each) => each.machine === machine.name) ?? {};
+  const more = ` · ${machine.address}`;
+  if (role !== 'holder') return { mark: '', label: texts.roles[role], more, tone: 'remark' };
+  if (serves === 'nothing') return { mark: 'X', label: texts.deadEnd, more: `: ${texts.forwardsNothing}`, tone: 'fault' };
+  return { mark: '', label: path.kind === 'virtual' ? texts.roles.holder : texts.inUse, more, tone: 'holder' };
+}
+
+/** A healthy etcd host says that it isn't a node. */
+export const etcdHostTag = (own: MachineTag, hasAddress: boolean): MachineTag =>
+  own.tone === 'plain' ? { mark: '', label: mapTexts().tags.notNode, more: hasAddress ? ` · ${own.label}` : '', tone: 'remark' } : own;

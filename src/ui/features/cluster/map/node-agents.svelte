@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { mapTexts } from '#texts/en/map.ts';
-  import { getViews } from '../../../state/context.ts';
   import { isSame } from '../../../state/router/route.ts';
   import { componentDisplay, isOff as hasNoPower } from './component-display.ts';
   import KindIcon from '../../../components/kind-icon.svelte';
@@ -10,26 +9,27 @@
   import SpotNote from './spot-note.svelte';
   import { isLit } from '../../../model/spots.ts';
   import { agentLines } from './layout.ts';
-  import Note from './note.svelte';
+  import { getDrawing } from './drawing.ts';
   import VersionTag from './version-tag.svelte';
   import Icon from '../../../components/icon.svelte';
 
   interface Props {
     machine: MachineInfo;
     names: readonly string[];
-    hasNotes: boolean;
     width: number;
     /** Whether to draw only their icons. */
     isFolded: boolean;
   }
-  const { machine, names, hasNotes, width, isFolded }: Props = $props();
-  const { lab, router, spotlight } = getViews();
+  const { machine, names, width, isFolded }: Props = $props();
+  const drawing = getDrawing();
+  const { spotlight } = drawing;
+  const router = drawing.live?.router;
   const texts = $derived(mapTexts());
-  const hasVersions = $derived(lab.drawn.versions.labels !== undefined);
+  const hasVersions = $derived(drawing.cluster.versions.labels !== undefined);
   const isTight = $derived(hasVersions && agentLines(width) === 3);
   const node = $derived(machine.name);
   /** The card widths from which the icons fit beside the names, by the number of lines. */
-  const ICONS_PX = [262, 164, 104];
+  const ICONS_PX = [272, 170, 104];
   /** The card width from which a badge fits beside an agent's icon. Below it, the badge takes the icon's place. */
   const BADGES_PX = 330;
   const lines = $derived(isFolded ? 1 : agentLines(width, hasVersions));
@@ -44,7 +44,6 @@
       spots.filter((spot) => spot?.noted || isLit(spot)).length === 1 &&
       spots.some((spot) => spot?.noted),
   );
-  const isWorker = $derived(machine.roles.includes('worker'));
 </script>
 
 <div
@@ -55,7 +54,6 @@
   class:folded={isFolded}
   class:off={isOff}
 >
-  <Note isShown={hasNotes && names.includes('kube-proxy')} text={isWorker ? texts.notes.agentsAgain : texts.notes.agents} />
   {#each names as name, at (name)}
     {@const { style, kind, hue } = componentDisplay(machine, name)}
     {@const selection = { kind: 'component', machine: node, component: name } as const}
@@ -73,8 +71,8 @@
       data-thing="component"
       data-machine={node}
       data-component={name}
-      aria-pressed={isSame(router.selection, selection)}
-      onclick={() => router.select(selection)}
+      aria-pressed={isSame(router?.selection, selection)}
+      onclick={() => router?.select(selection)}
       >{#if style.mark && !isOff}<Icon name={style.mark} />{:else if hasIcons || makesRoom}<KindIcon
           {kind}
           isQuiet={isOff || !isLit(spot)}
@@ -90,11 +88,9 @@
     position: relative;
     display: flex;
     justify-content: space-between;
+    max-width: 340px;
     --kind-icon: 16px;
-    padding: 1px 0;
-    border: 1px solid transparent;
-    border-radius: var(--radius-small);
-    line-height: 18px;
+    line-height: var(--agent-line);
     white-space: nowrap;
   }
   .lines-2,
@@ -112,9 +108,6 @@
   }
   :global(.dense) .agents {
     --kind-icon: 14px;
-    padding-block: 0;
-    border-radius: 6px;
-    line-height: 16px;
   }
   button {
     position: relative;
@@ -134,11 +127,8 @@
   .folded button {
     justify-content: center;
     width: 22px;
-    height: 18px;
+    height: var(--agent-line);
     padding: 0;
-  }
-  :global(.dense) .folded button {
-    height: 16px;
   }
   .versions button {
     gap: 0;

@@ -3,7 +3,7 @@
   import { mapTexts } from '#texts/en/map.ts';
   import { componentOf, keyOf, podSimulation, podStatusLabel, podTone, stateStyle, workloadNameOf, type PodObject } from '#diagnoses';
   import { visitorTexts } from '#texts/en/visitors.ts';
-  import { getViews } from '../../../state/context.ts';
+  import { getDrawing } from './drawing.ts';
   import { isSame } from '../../../state/router/route.ts';
   import { podItem } from '../../../model/spots.ts';
   import { servingOf } from '../../../model/visitors/on-map.ts';
@@ -11,15 +11,16 @@
   import { podNameSuffix } from './pod-owners.ts';
 
   const { pod, isSquare, isStale, text }: { pod: PodObject; isSquare: boolean; isStale: boolean; text?: string } = $props();
-  const { lab, router, spotlight, parameters } = getViews();
+  const drawing = getDrawing();
+  const { spotlight, live } = drawing;
   const status = $derived(podStatusLabel(pod));
   const simulation = $derived(podSimulation(pod));
   const texts = $derived(mapTexts().pods);
   const component = $derived(pod.metadata.namespace === 'kube-system' ? workloadNameOf(pod) : undefined);
   const isFrozen = $derived(
-    component !== undefined && componentOf(lab.drawn.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
+    component !== undefined && componentOf(drawing.cluster.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
   );
-  const serving = $derived(servingOf(lab.visitors.record?.visits ?? [], [pod], !isStale));
+  const serving = $derived(servingOf(live?.lab.visitors.record?.visits ?? [], [pod], !isStale));
   const summary = $derived(
     [
       status,
@@ -52,10 +53,10 @@
   data-machine={pod.spec.nodeName}
   data-component={component}
   data-pod={keyOf(pod)}
-  aria-pressed={isSame(router.selection, selection)}
+  aria-pressed={isSame(live?.router.selection, selection)}
   aria-label={texts.label(pod.metadata.name, pod.metadata.namespace ?? '', summary) + spokenSpot(spot)}
-  title={`${pod.metadata.name}: ${summary}${parameters.readonly ? '' : `\n${texts.menuHint}`}`}
-  onclick={() => router.select(selection)}
+  title={`${pod.metadata.name}: ${summary}${live?.parameters.readonly ? '' : `\n${texts.menuHint}`}`}
+  onclick={() => live?.router.select(selection)}
   >{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : (text ?? podNameSuffix(pod))}{#if number}<b>{number}</b>{/if}</button
 >
 
@@ -99,6 +100,13 @@
   .ready {
     --hue: var(--ok);
     border-color: var(--ok);
+  }
+  .ready:not(.stale, .failing, .ends, .frozen) {
+    background-color: var(--fill, color-mix(in srgb, var(--ok) 10%, var(--panel)));
+  }
+  /* An empty square would look like a checkbox. */
+  .square.ready:not(.stale, .failing, .ends, .frozen) {
+    background-color: color-mix(in srgb, var(--ok) 45%, var(--panel));
   }
   .frozen {
     border-color: var(--warn);

@@ -5,7 +5,7 @@
   import { mapTexts } from '#texts/en/map.ts';
   import { keyOf, type PodObject } from '#diagnoses';
   import { visitorTexts } from '#texts/en/visitors.ts';
-  import { getViews } from '../../../state/context.ts';
+  import { getDrawing } from './drawing.ts';
   import { isLit, podItem } from '../../../model/spots.ts';
   import KindIcon from '../../../components/kind-icon.svelte';
   import SpotNote from './spot-note.svelte';
@@ -25,13 +25,14 @@
     isStale: boolean;
   }
   const { groups, machine, lines, linePx, isStale }: Props = $props();
-  const { lab, router, spotlight } = getViews();
+  const drawing = getDrawing();
+  const { spotlight, live } = drawing;
   const texts = $derived(mapTexts().pods);
   /** With more pods than this in the cluster, only the cards in or near the viewport draw their pods. */
   const MANY_PODS = 300;
   let isNearView = $state(false);
-  const isDrawn = $derived(isNearView || lab.drawn.pods.items.size <= MANY_PODS);
-  const visits = $derived(lab.visitors.record?.visits);
+  const isDrawn = $derived(isNearView || drawing.cluster.pods.items.size <= MANY_PODS);
+  const visits = $derived(live?.lab.visitors.record?.visits);
   const fitted = $derived(fitPods(isDrawn ? groups : [], linePx, Math.max(1, lines)));
 
   /** Generous widths: an icon with the gaps around its group, a chip without its text, one of its letters, and the word for visits. */
@@ -63,11 +64,11 @@
     data-spot={spotsOf(pods).find(isLit)?.look}
     title={label}
     aria-label={label}
-    onclick={() => router.showKind('pods', '')}>{ready}/{pods.length}</button
+    onclick={() => live?.router.showKind('pods', '')}>{ready}/{pods.length}</button
   >
 {/snippet}
 
-<div class="pods" class:heard={lab.drawn.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
+<div class="pods" class:heard={drawing.cluster.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
   {#each joinLines(fitted.lines) as { runs, breaks }, at (at)}
     {@const hasIcons = breaks.size === 0 && hasRoomForIcons(runs)}
     {@const lastSpot = breaks.size === 0 ? spotsOf(runs.at(-1)?.pods ?? []).at(-1) : undefined}
@@ -113,12 +114,8 @@
 <style>
   .pods {
     display: grid;
-    grid-template: repeat(var(--lines), 22px) / minmax(0, 1fr);
-    gap: 4px;
-  }
-  :global(.dense) .pods {
-    grid-template-rows: repeat(var(--lines), 20px);
-    gap: 2px;
+    grid-template: repeat(var(--lines), var(--pod-line)) / minmax(0, 1fr);
+    gap: var(--pod-gap);
   }
   .line,
   .owner {
@@ -140,10 +137,7 @@
   .joined .owner {
     display: block;
     font-size: 0;
-    line-height: 26px;
-  }
-  :global(.dense) .joined .owner {
-    line-height: 22px;
+    line-height: calc(var(--pod-line) + var(--pod-gap));
   }
   .joined :global(.pod) {
     max-width: 100%;

@@ -1,123 +1,92 @@
 <!--
-  etcd's quorum as a count: a seat for each voting member, filled for those that can reach each other. Its height must match SEATS_PX in
-  layout.ts. While a prediction is open, it only keeps its place.
+  etcd's quorum as a count: a seat for each voting member, filled for those that can reach each other. It's part of the band, in the margin or
+  below the members. While it would give an answer away, it only keeps its place.
 -->
 <script lang="ts">
   import { mapTexts } from '#texts/en/map.ts';
   import { etcdReach } from '#diagnoses';
   import { announceChanges } from '../../../components/announce.ts';
-  import Icon from '../../../components/icon.svelte';
-  import { lookOf } from '../../../components/component-kinds.ts';
-  import { getViews } from '../../../state/context.ts';
-  import { awaitsPrediction } from '../../../state/neutral.ts';
+  import { awaitsGrade, awaitsPrediction } from '../../../state/neutral.ts';
   import type { Boxes } from './boxes.svelte.ts';
+  import { getDrawing } from './drawing.ts';
 
-  const { boxes }: { boxes: Boxes } = $props();
-  const { lab, learning } = getViews();
-  const { icon, hue } = lookOf('etcd');
-  const { members, quorum, together, hasQuorum } = $derived(etcdReach(lab.drawn.machines, lab.drawn.faults));
+  /** `topPx` is its place in the margin. */
+  const { boxes, topPx }: { boxes: Boxes; topPx: number | undefined } = $props();
+  const drawing = getDrawing();
+  const { live } = drawing;
+  const { members, quorum, together, hasQuorum } = $derived(etcdReach(drawing.cluster.machines, drawing.cluster.faults));
+  const isWithheld = $derived(live !== undefined && (awaitsPrediction(live.learning) || awaitsGrade(live.learning)));
+  /** A cluster that is starting has no quorum to lose yet. */
+  const isStarting = $derived(!hasQuorum && (live?.lab.phase === 'starting' || live?.lab.phase === 'booting'));
   const texts = $derived(mapTexts().quorum);
 </script>
 
-<div class="place" {@attach boxes.box('/quorum')}>
-  {#if members > 0 && !awaitsPrediction(learning)}
-    <div class="quorum" class:lost={!hasQuorum} data-quorum>
-      <p {@attach announceChanges}><b>{hasQuorum ? texts.held : texts.lost}</b> <span>{texts.together(together, members)}</span></p>
-      <div class="seats" style:--members={members} style:--hue={hue}>
-        {#each { length: members }, at (at)}<i class:taken={at < together}><Icon name={icon} /></i>{/each}
-        <b style:grid-column="span {quorum}">{texts.needs(quorum)}</b>
-      </div>
-    </div>
+<div class="place" class:in-margin={topPx !== undefined} style:top={topPx && `${topPx}px`} {@attach boxes.box('/quorum')}>
+  {#if members > 0 && !isWithheld && !isStarting}
+    <p class:lost={!hasQuorum} data-quorum {@attach live && announceChanges}>
+      <b>{hasQuorum ? texts.held : texts.lost}</b>
+      <span class="seats" style:--members={members}>
+        {#each { length: members }, at (at)}<i class:taken={at < together}></i>{/each}
+      </span>
+      <span>{texts.together(together, members)}, {texts.needs(quorum)}</span>
+    </p>
   {/if}
 </div>
 
 <style>
   .place {
-    --seat: 22px;
-    --seats-max: 140px;
-    flex: none;
-    align-self: center;
-    width: min(100%, 380px);
-    height: 48px;
-    margin-top: 14px;
+    position: relative;
+    z-index: 1;
+    width: min(100%, 330px);
+    height: 26px;
+    margin-inline: auto;
   }
-  :global(:is(.roomy, .tall)) > .place {
-    --seat: 28px;
-    height: 60px;
-    margin-top: 22px;
+  .in-margin {
+    position: absolute;
+    left: calc(-1 * var(--margin));
+    width: calc(var(--margin) - var(--s3));
+    height: 36px;
   }
-  .quorum {
+  p {
     display: flex;
-    flex-direction: row-reverse;
     align-items: center;
     justify-content: center;
-    gap: var(--s4h);
+    gap: 0 var(--s1h);
     height: 100%;
-    padding-inline: var(--s3);
-    border: 2px solid;
-    border-radius: 33px;
-    background: var(--panel);
-    color: var(--ok);
+    line-height: 18px;
     white-space: nowrap;
   }
-  .lost {
-    color: var(--bad);
+  .in-margin p {
+    flex-wrap: wrap;
+    justify-content: flex-start;
   }
-  /* The seats stay in place when the words change. */
-  p {
-    flex: 0 1 170px;
-  }
-  p b {
-    display: block;
-    font-size: var(--text-heading);
-    line-height: 22px;
-  }
-  span {
-    color: var(--ink);
-  }
-  .seats {
-    --size: min(var(--seat), var(--seats-max) / var(--members));
-    --icon: calc(var(--size) * 0.62);
-    display: grid;
-    grid-template-columns: repeat(var(--members), var(--size));
-    gap: 1px 4px;
-    padding-top: 2px;
-    color: var(--ink);
-  }
-  i {
-    display: grid;
-    place-items: center;
-    height: var(--size);
-    border: 1px dashed var(--line-control);
-    border-radius: 25%;
-    color: var(--line-control);
-  }
-  .taken {
-    border: 1px solid var(--hue);
-    background: var(--hue);
-    color: var(--panel);
-  }
-  .seats b {
-    display: flex;
-    flex-direction: column;
-    align-items: center;
-    line-height: 14px;
+  b {
+    color: var(--hue-etcd);
+    font-size: var(--text-compact);
     font-weight: 600;
   }
-  /* A bracket spans the majority. */
-  .seats b::before {
-    content: '';
-    align-self: stretch;
-    height: 2px;
-    border: 1.5px solid;
-    border-top: 0;
-    border-radius: 0 0 3px 3px;
+  .in-margin b {
+    width: 100%;
   }
-  @container scene (max-width: 599.98px) {
-    .quorum {
-      --seats-max: 110px;
-      gap: var(--s3);
-      padding-inline: var(--s3) 0;
-    }
+  .lost b {
+    color: var(--bad);
+  }
+  .seats {
+    display: flex;
+    gap: 2px;
+  }
+  :not(.in-margin) > p > .seats {
+    order: -1;
+  }
+  i {
+    width: min(15px, 68px / var(--members));
+    aspect-ratio: 1;
+    border: 1px solid var(--ink-soft);
+    border-radius: 28%;
+    forced-color-adjust: none;
+  }
+  .taken {
+    border-color: var(--hue-etcd);
+    background: var(--hue-etcd);
   }
 </style>

@@ -23,15 +23,13 @@ export function rowNeeds(rows: readonly MachineRow[], parts: DrawnParts, countLi
     const most = (names: readonly string[]): number => Math.max(...drawn.map((own) => names.filter((name) => own.includes(name)).length));
     return {
       machines: machines.length,
-      hasPlane: role === 'control-plane',
-      hasNoServer: most(['kube-apiserver']) === 0,
-      loops: most(LOOPS),
+      role,
+      hasServer: most(['kube-apiserver']) > 0,
       hasEtcd: most(['etcd']) > 0,
+      loops: most(LOOPS),
       fronts: most(ENDPOINT_COMPONENTS),
       agents: most(AGENTS),
-      isNotNode: role === 'etcd',
-      hasNoPods: role === 'host' || !machines.some((machine) => parts.mayHavePods(machine)),
-      isBalancers: role === 'load-balancer',
+      mayHavePods: machines.some((machine) => parts.mayHavePods(machine)),
       hasVersions,
       podLines: (linePx, detail) => Math.max(...machines.map(({ name }) => countLines(name, linePx, detail))),
     };

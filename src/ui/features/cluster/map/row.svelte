@@ -1,68 +1,83 @@
-<!-- A row of machines of one role. It wraps if they're too many for one line. -->
+<!-- A row of machines of one role, with its caption in the margin. It wraps if they're too many for one line. -->
 <script lang="ts">
   import { mapTexts } from '#texts/en/map.ts';
-  import type { MachineRow } from '#diagnoses';
-  import BalancerCard from './balancer-card.svelte';
-  import { holdersOf, type ApiPath } from '../../../model/api-path.ts';
+  import { awaitsPrediction } from '../../../state/neutral.ts';
+  import type { Arrangement } from './arrangement.svelte.ts';
   import type { Boxes } from './boxes.svelte.ts';
-  import type { DrawnParts } from './drawn-parts.ts';
-  import type { MapLayout, RowLayout } from './layout.ts';
+  import { getDrawing } from './drawing.ts';
+  import type { MapLayout } from './layout.ts';
   import MachineCard from './machine-card.svelte';
-  import type { PodGroup } from './pod-fit.ts';
+  import QuorumSeats from './quorum-seats.svelte';
 
-  interface Props {
-    row: MachineRow;
-    path: ApiPath;
-    boxes: Boxes;
-    parts: DrawnParts;
-    /** Keyed by node name. */
-    groups: ReadonlyMap<string, readonly PodGroup[]>;
-    /** Returns the machines on a machine's side of a network partition. It's empty for the largest side, and without a partition. */
-    groupOf: (machine: string) => readonly string[];
-    layout: MapLayout;
-    rowLayout: RowLayout;
-  }
-  const { row, path, boxes, parts, groups, groupOf, layout, rowLayout }: Props = $props();
-  const asked = $derived(holdersOf(path).flatMap((holder) => [holder, ...holder.backends].map(({ machine }) => machine)));
-  const wraps = $derived(row.machines.length > rowLayout.columns);
+  const { arrangement, at, boxes, layout }: { arrangement: Arrangement; at: number; boxes: Boxes; layout: MapLayout } = $props();
+  /** The heights of the caption without and with its second line, and of the seats in the margin. */
+  const MARGIN_PX = { title: 22, caption: 44, seats: 36 };
+  const { live } = getDrawing();
+  const { role, machines } = $derived(arrangement.rows[at]!);
+  const rowLayout = $derived(layout.rows[at]!);
+  const hasMargin = $derived(layout.marginPx > 0);
+  const hasSeats = $derived(arrangement.seatsRow === at);
+  const seatsTopPx = $derived(Math.max(MARGIN_PX.title, rowLayout.etcdPx - MARGIN_PX.seats / 2));
+  const texts = $derived(mapTexts());
+  const purposes = $derived<Partial<Record<typeof role, string>>>({
+    worker: texts.notes.yourPods,
+    'load-balancer': texts.notes.balancers,
+    'control-plane': texts.notes.planes,
+  });
+  const purpose = $derived(hasSeats && seatsTopPx < MARGIN_PX.caption ? undefined : purposes[role]);
 </script>
 
-<div class="row" class:wraps role="group" aria-label={mapTexts().rows[row.role]} style:--gap="{layout.gapPx}px">
-  {#each row.machines as machine, place (machine.name)}
-    {#if row.role === 'load-balancer'}
-      <BalancerCard
-        {machine}
-        {path}
-        {boxes}
-        apart={groupOf(machine.name)}
-        widthPx={rowLayout.widthPx}
-        hasNotes={layout.notes && place === 0}
-      />
-    {:else}
-      <MachineCard
-        {machine}
-        {boxes}
-        names={parts.componentsOn(machine)}
-        groups={groups.get(machine.name) ?? []}
-        apart={groupOf(machine.name)}
-        {layout}
-        {rowLayout}
-        {wraps}
-        isAsked={path.kind === 'lab' || asked.includes(machine.name)}
-        hasNotes={layout.notes && place === 0}
-      />
-    {/if}
-  {/each}
+<div
+  class="row"
+  class:above={role === 'worker'}
+  class:ends-in-band={arrangement.needs[at]!.hasEtcd && (role === 'etcd' || !hasMargin)}
+  class:in-band={role === 'etcd'}
+  role="group"
+  aria-label={texts.rows[role]}
+>
+  <!-- A caption could give away the answer to a prediction. -->
+  {#if hasMargin && !(live && awaitsPrediction(live.learning))}
+    <p class="caption" aria-hidden="true"><b>{texts.rows[role]}</b>{#if purpose}<span class="soft">{purpose}</span>{/if}</p>
+  {/if}
+  <div class="cards" style:gap="{rowLayout.gapPx}px" style:width="{rowLayout.columns * (rowLayout.widthPx + rowLayout.gapPx) - rowLayout.gapPx}px">
+    {#each machines as machine (machine.name)}
+      <MachineCard {machine} {role} {arrangement} {boxes} {layout} {rowLayout} wraps={machines.length > rowLayout.columns} />
+    {/each}
+  </div>
+  {#if hasSeats}<QuorumSeats {boxes} topPx={hasMargin ? seatsTopPx : undefined} />{/if}
 </div>
 
 <style>
   .row {
+    position: relative;
     flex: none;
-    display: flex;
-    justify-content: center;
-    gap: var(--gap);
   }
-  .wraps {
+  .above {
+    order: -2;
+  }
+  .cards {
+    display: flex;
     flex-wrap: wrap;
+    justify-content: center;
+    margin-inline: auto;
+  }
+  .ends-in-band > .cards {
+    padding-bottom: var(--band);
+  }
+  .in-band {
+    margin-top: var(--band);
+  }
+  .caption {
+    position: absolute;
+    z-index: 1;
+    top: 2px;
+    left: calc(-1 * var(--margin));
+    display: grid;
+    width: calc(var(--margin) - var(--s3));
+    line-height: 19px;
+  }
+  b {
+    font-size: var(--text);
+    font-weight: 600;
   }
 </style>

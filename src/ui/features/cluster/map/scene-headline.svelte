@@ -7,14 +7,22 @@
   import Marked from '../../../components/marked.svelte';
   import WhyLink from '../../inspect/dashboard/why-link.svelte';
 
-  /** If `diagnosis` is set, it's shown instead of `now`. */
-  const { now, neutral, diagnosis }: { now: string; neutral: string; diagnosis?: Diagnosis | undefined } = $props();
+  interface Props {
+    now: string;
+    neutral: string;
+    /** If it's set, it's shown instead of `now`. */
+    diagnosis?: Diagnosis | undefined;
+    /** What the picture leaves out. */
+    remark?: string | undefined;
+  }
+
+  const { now, neutral, diagnosis, remark }: Props = $props();
   const { learning } = getViews();
   const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
 </script>
 
 <h2 class="scene-headline" class:diagnosis title={withoutMarkup(text)}>
-  <span class="breakable"><Marked {text} /></span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
+  <span class="breakable"><Marked {text} />{#if remark}<small class="fine-print">{` ${remark}`}</small>{/if}</span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
 </h2>
 
 <style>
@@ -27,6 +35,10 @@
     margin: 0 12px 0 18px;
     font-size: var(--text-read);
     line-height: 1.27;
+  }
+  small {
+    margin-left: var(--s1);
+    font-weight: 400;
   }
   span {
     display: -webkit-box;

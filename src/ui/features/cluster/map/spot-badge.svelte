@@ -40,32 +40,23 @@
     font: 600 var(--text-small) / 16px var(--sans);
     font-variant-numeric: tabular-nums;
   }
-  /* A one-line tile that's wide enough has the badge inside, where it covers no text. */
-  :global(.part-tile:not(.loop, .stacked, .tight *)) > .badge {
+  /* A tile that's wide enough has the badge inside, where it covers no text. */
+  :global(.part-tile:not(.stacked, .tight)) > .badge {
     top: calc(50% - 9px);
     right: 2px;
   }
-  :global(#page .part-tile:not(.loop, .stacked, .tight *):has(> .badge)) {
+  :global(.part-tile.two-lines:not(.tight)) > .badge {
+    top: -1px;
+    right: -1px;
+  }
+  :global(#page .part-tile:not(.tile, .stacked):has(> .badge)) {
     padding-right: 25px;
   }
-  :global(#page .part-tile:not(.loop, .stacked, .tight *):has(> .badge.more)) {
+  :global(#page .part-tile:not(.tile, .stacked):has(> .badge.more)) {
     padding-right: 31px;
   }
-  /* A two-line tile has it inside too, after the state. On the corner, it would be as close to the neighbors. */
-  :global(.part-tile.loop) > .badge {
-    top: auto;
-    right: 2px;
-    bottom: 1px;
-  }
-  :global(.part-tile.loop:has(> .badge) > small) {
-    margin-right: 21px;
-  }
-  :global(.part-tile.loop:has(> .badge.more) > small) {
-    margin-right: 27px;
-  }
-  :global(.dense .machine-tile) > .badge {
-    top: -3px;
-    right: -11px;
+  :global(.machine-tile) > .badge {
+    top: -5px;
   }
   .filled {
     background: var(--accent);

@@ -5,16 +5,16 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { ItemSpot } from '../../../model/spots.ts';
-  import { getViews } from '../../../state/context.ts';
-  import { createTextWidth } from './text-width.ts';
+  import { getDrawing } from './drawing.ts';
+  import { textWidth } from './text-width.ts';
 
   /** `keepsState` is for a state that mustn't be hidden, such as a failure. */
   const { spot, keepsState = false, children }: { spot: ItemSpot | undefined; keepsState?: boolean; children?: Snippet } = $props();
-  const { spotlight } = getViews();
+  const { spotlight } = getDrawing();
   const id = $props.id();
   let roomPx = $state(0);
   const noted = $derived(spot?.noted);
-  const neededPx = $derived(noted?.note ? Math.ceil(createTextWidth()(noted.note)) + 1 : Infinity);
+  const neededPx = $derived(noted?.note ? textWidth(noted.note) + 1 : Infinity);
   const fits = $derived(roomPx >= neededPx);
 
   $effect(() => {
@@ -42,7 +42,7 @@
     white-space: nowrap;
   }
   .words {
-    color: var(--ink);
+    color: var(--on-fill, var(--ink));
     font-weight: 400;
     letter-spacing: 0;
   }

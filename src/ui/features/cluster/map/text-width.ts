@@ -1,11 +1,21 @@
 /** Measures text in the map's font, because the room that a label needs depends on the user's language and fonts. */
+const SMALL_PX = 12;
+const KNOWN_MAX = 2_000;
 
-const TEXT_SMALL = '12px';
+let context: CanvasRenderingContext2D | null = null;
+let family: string | undefined;
+const known = new Map<string, number>();
 
-/** Creates a function that measures text. It uses a canvas, which doesn't force a reflow. */
-export function createTextWidth(): (text: string) => number {
-  const context = document.createElement('canvas').getContext('2d');
+/** Returns a text's width in pixels. It uses a canvas, which doesn't force a reflow. */
+export function textWidth(text: string, sizePx = SMALL_PX, weight = 400): number {
+  const key = `${sizePx} ${weight} ${text}`;
+  const width = known.get(key);
+  if (width !== undefined) return width;
+  context ??= document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('this browser measures no text');
-  context.font = `${TEXT_SMALL} ${getComputedStyle(document.body).fontFamily}`;
-  return (text) => context.measureText(text).width;
+  family ??= getComputedStyle(document.body).fontFamily;
+  context.font = `${weight} ${sizePx}px ${family}`;
+  if (known.size >= KNOWN_MAX) known.clear();
+  known.set(key, Math.ceil(context.measureText(text).width));
+  return known.get(key)!;
 }

@@ -1,5 +1,5 @@
 <!--
-  The map's last row: the visitors, their target, and lines to the nodes that they reach. With several targets, it draws the one that is
+  The map's first row: the visitors, their target, and lines to the nodes that they reach. With several targets, it draws the one that is
   doing worst. Before there are visitors, it keeps its place, and may offer the shop.
 -->
 <script lang="ts">
@@ -21,7 +21,7 @@
   const { boxes, widthPx }: { boxes: Boxes; widthPx: number } = $props();
   /** The dot moves once a second, with the clock, so that the page draws no extra frames. */
   const DOT_STEPS = 6;
-  const NOTE_PX = 170;
+  const NOTE_PX = 190;
   const TARGET_BOX = 'visitors/target';
   const views = getViews();
   const { lab, learning } = views;
@@ -33,7 +33,7 @@
   const paths = $derived.by(() => {
     if (!visit || !origin) return [];
     const names = [...lab.machines.keys()];
-    const cards = names.flatMap((name) => boxes.boxes.get(name) ?? []);
+    const cards = [...boxes.boxes.values()];
     const all = names.flatMap((name) => {
       const card = boxes.boxes.get(name);
       const pods = lab.drawn.pods.all.filter(({ spec }) => spec.nodeName === name);
@@ -50,6 +50,7 @@
     offersShop(views) && !hasShop && lab.deployments.state !== 'waiting' && visits.length === 1 && isVisited(lab, SHOP),
   );
   const step = $derived(Math.floor(lab.nowMs / 1_000) % DOT_STEPS);
+  const lastPx = $derived(Math.min(widthPx, Math.max(0, ...[...boxes.boxes.values()].map(({ x, width }) => x + width))));
   const endPx = $derived(Math.max(origin ? origin.x + origin.width : 0, ...paths.map(({ x }) => x)));
 </script>
 
@@ -65,34 +66,28 @@
       {#if visits.length > 1}<span class="soft">+{visits.length - 1}</span>{/if}
     </p>
     <!-- In a lesson, the note could give away a later step's prediction. -->
-    {#if widthPx - endPx >= NOTE_PX && !learning.lesson}<p class="note soft">{texts.note}</p>{/if}
+    {#if lastPx - endPx >= NOTE_PX && !learning.lesson}<p class="note soft">{texts.note}</p>{/if}
   {/if}
 </div>
 <svg class="map-layer" aria-hidden="true">
-  {#each paths as { line, x, y, isLevel, serving }, at (at)}
+  {#each paths as { line, x, y, serving }, at (at)}
     <g class={serving}>
-      <path class="line" d={line} />
-      <path d="M{x} {y}{isLevel ? 'l-7 4v-8z' : 'l4 7h-8z'}" />
+      <path class="line" d={line} data-wire />
+      <path d="M{x} {y}l4 -6h-8z" />
       {#if serving === 'serving'}<path class="dot" d={line} pathLength={DOT_STEPS} stroke-dashoffset={-step - 0.4} />{/if}
     </g>
   {/each}
 </svg>
 
 <style>
-  /* Its height must match VISITORS_PX in layout.ts. */
+  /* Its height must match layout.ts. */
   .visitors {
+    order: -3;
     flex: none;
     align-items: stretch;
-    height: 36px;
-    padding-top: 10px;
-  }
-  /* It's level with the worker node's last line of pods. */
-  :global(.visitors-beside) > .visitors {
-    width: 290px;
-    margin: -46px 0 10px;
-  }
-  :global(.notes:not(.visitors-beside)) > .visitors {
-    margin-left: -195px;
+    height: 34px;
+    margin-left: calc(-1 * var(--margin));
+    padding-bottom: 8px;
   }
   .visitors :global(.visitors-box) {
     position: relative;
@@ -118,7 +113,7 @@
   .note {
     flex: none;
     width: 150px;
-    margin: -4px -20px 0 auto;
+    margin: -2px 0 0 auto;
     line-height: 15px;
   }
   .ok,

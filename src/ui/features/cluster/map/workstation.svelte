@@ -1,73 +1,32 @@
-<!-- The learner's workstation: the machine behind the terminal. -->
+<!-- The learner's workstation: the machine behind the terminal. It's the map's only tab stop. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { stateStyle } from '#diagnoses';
-  import { getViews } from '../../../state/context.ts';
   import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
-  import KindIcon from '../../../components/kind-icon.svelte';
-  import SpotBadge from './spot-badge.svelte';
-  import SpotNote from './spot-note.svelte';
-  import { lookOf } from '../../../components/component-kinds.ts';
-  import Icon from '../../../components/icon.svelte';
+  import { getDrawing } from './drawing.ts';
+  import Tile from './tile.svelte';
 
-  const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
-  const { router, spotlight } = getViews();
+  const { machine, boxes, widthPx, heightPx }: { machine: MachineInfo; boxes: Boxes; widthPx: number; heightPx: number } = $props();
+  const { spotlight, live } = getDrawing();
   const style = $derived(stateStyle(machine.state));
-  const spot = $derived(spotlight.at({ machine: machine.name, isMachine: true, component: 'kubectl' }));
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  const hasAddress = $derived(spotlight.shows('addresses') || isSame(live?.router.selection, selection));
+  const serving = $derived(hasAddress ? [`kubectl · ${machine.address}`, 'kubectl'] : ['kubectl']);
   const boxName = $derived(machine.name);
 </script>
 
-<button
-  type="button"
-  class="{style.tone} machine-tile"
-  class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
-  class:noted={spot?.noted}
-  style:--hue={lookOf('kubectl').hue}
-  data-spot={spot?.look}
-  data-thing="machine"
-  data-machine={machine.name}
-  aria-pressed={isSame(router.selection, selection)}
-  onclick={() => router.select(selection)}
+<Tile
+  item={{ machine: machine.name, isMachine: true, component: 'kubectl' }}
+  {selection}
+  kind="kubectl"
+  tone={style.tone}
+  names={[machine.name]}
+  states={style.tone === 'serving' ? serving : [style.label]}
+  spoken={style.tone === 'serving' ? `${serving[0]}, ${style.label}` : undefined}
+  mark={style.mark}
+  tabindex={0}
+  {widthPx}
+  {heightPx}
   {@attach boxes.box(boxName)}
->
-  <KindIcon kind="kubectl" isQuiet={style.tone !== 'serving' || spot?.look === 'quiet'} />
-  <span class="name">{machine.name}</span>
-  <span class="words soft flex-row">
-    <SpotNote {spot} keepsState={style.tone !== 'serving'}
-      ><span>
-        {#if style.tone === 'serving'}kubectl<span class="address">{` · ${machine.address}`}</span><span class="visually-hidden"
-            >{`, ${style.label}`}</span
-          >{:else}<Icon name={style.mark} />
-          {style.label}{/if}</span
-      ></SpotNote
-    >
-  </span>
-  <SpotBadge {spot} />
-</button>
-
-<style>
-  button {
-    position: absolute;
-    left: 0;
-    align-items: flex-start;
-    text-align: left;
-  }
-  :global(.dense) button {
-    align-items: center;
-  }
-  .noted {
-    max-width: max(160px, 50% - 140px);
-  }
-  .words {
-    gap: var(--s1);
-    min-width: 0;
-    max-width: 100%;
-  }
-  @container scene (max-width: 599.98px) {
-    .words {
-      display: none;
-    }
-  }
-</style>
+/>

@@ -5,7 +5,7 @@
   import PresetPicture from './preset-picture.svelte';
   import type { Preset } from './presets.ts';
 
-  const KINDS = ['load-balancer', 'kube-apiserver', 'etcd', 'pod'] as const;
+  const KINDS = ['kubectl', 'kubelet', 'load-balancer', 'kube-apiserver', 'etcd'] as const;
 
   const { presets, chosen, onChoose }: { presets: readonly Preset[]; chosen: Preset; onChoose: (preset: Preset) => void } = $props();
   const words = $derived(panelTexts().newCluster);

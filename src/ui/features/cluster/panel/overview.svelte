@@ -4,6 +4,7 @@
   import { panelTexts } from '#texts/en/panel.ts';
   import { getViews } from '../../../state/context.ts';
   import FailoverInvitation from '../failover/failover-invitation.svelte';
+  import { tellsFailover } from '../failover/show-failover.ts';
   import { factText } from '../../../model/happenings.ts';
   import { clockText } from '../../../model/lab-clock.ts';
   import WatchBoot from './watch-boot.svelte';
@@ -12,7 +13,8 @@
 
   const SHOWN = 40;
 
-  const { lab, router, learning, parameters } = getViews();
+  const views = getViews();
+  const { lab, router, learning, parameters } = views;
   const since = $derived(lab.activity.entries.filter(({ isBoot }) => !isBoot));
   const boot = $derived(lab.activity.entries.filter(({ isBoot }) => isBoot));
 
@@ -27,9 +29,11 @@
   </li>
 {/snippet}
 
+<!-- A failover's story comes first, so that all of it is in view. -->
+{#if tellsFailover(views)}<FailoverInvitation />{/if}
 <h2>{panelTexts().overview.title}</h2>
 <p class="soft">{panelTexts().overview.select}</p>
-<FailoverInvitation />
+{#if !tellsFailover(views)}<FailoverInvitation />{/if}
 {#if !lab.isPast && !missingPart(lab.machines.values()) && router.reaches('requests') && !awaitsPrediction(learning)}<p class="follow">
     <Button onclick={follow}>{panelTexts().overview.follow}</Button>
     <span class="soft">{panelTexts().overview.followWhere}</span>

@@ -6,7 +6,7 @@ import type { Span } from '../../../model/trace/followed-request.ts';
 import { count, text } from '../../../model/trace/span-fields.ts';
 import { receivedMs, termOf, typeOf, type Election } from './election-spans.ts';
 import { ElectionNarrator, receiverOf, senderOf, type Role, type StepText } from './election-steps.ts';
-import type { Arrow, LaneState, Place, Recording, Step } from './recording.ts';
+import type { Arrow, LaneState, MemberRole, Place, Recording, Step } from './recording.ts';
 
 /** The number of consecutive undelivered pre-vote rounds to show. One more row summarizes the rest. */
 const LOST_ROUNDS_SHOWN = 2;
@@ -29,6 +29,9 @@ const MESSAGE_NAMES: Readonly<Record<string, string>> = {
 };
 const ROLE_AFTER_LOSS = { power: 'off', process: 'stopped', links: 'cutOff', others: 'leader' } as const;
 
+const RAFT_ROLES: Partial<Record<Role, MemberRole>> = { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate' };
+const TONES: Partial<Record<MemberRole, LaneState['tone']>> = { leader: 'leader', lost: 'down' };
+
 export interface ElectionContext {
   /** How the last leader was lost. */
   readonly story: Pick<FailoverStory, 'lost' | 'loss' | 'lostAtMs'> | undefined;
@@ -41,7 +44,7 @@ interface Draft extends StepText, Partial<Pick<Step, 'arrows' | 'marks' | 'raw'>
   readonly roles?: ReadonlyMap<string, Role>;
 }
 
-const member = (name: string): Place => ({ lane: name, machine: name, part: 'etcd' });
+const member = (name: string): Place => ({ lane: name, machine: name, part: 'etcd', target: `${name}/etcd` });
 const arrowOf = (span: Span, isLost = false): Arrow => ({ from: member(senderOf(span)), to: member(receiverOf(span)), isLost });
 
 function rawOf(copies: readonly Span[]): Step['raw'] {
@@ -138,16 +141,20 @@ function withFirstWrite(drafts: readonly Draft[], write: Span, client: Place, wi
 
 function statesOf(roles: ReadonlyMap<string, Role>): Record<string, LaneState> {
   const labels = replayTexts().election.roles;
-  const toneOf = (role: Role): LaneState['tone'] =>
-    role === 'leader' ? 'leader' : ['off', 'stopped', 'cutOff', 'unreachable'].includes(role) ? 'down' : undefined;
-  return Object.fromEntries([...roles].map(([name, role]) => [name, { label: labels[role], tone: toneOf(role) }]));
+  return Object.fromEntries(
+    [...roles].map(([name, own]) => {
+      const role = RAFT_ROLES[own] ?? 'lost';
+      return [name, { role, label: labels[own], tone: TONES[role] }];
+    }),
+  );
 }
 
 function clientOf(write: Span, { machineAt }: ElectionContext): Place {
   const { apiServer, client } = replayTexts().lanes;
   // Fall back to the member's own machine, because a loopback address maps to no machine.
   const machine = machineAt(text(write, 'client.address')) ?? write.machine;
-  return { lane: CLIENT_LANE, machine, part: text(write, 'tls.client.subject').startsWith('kube-apiserver') ? apiServer : client };
+  const isServer = text(write, 'tls.client.subject').startsWith('kube-apiserver');
+  return { lane: CLIENT_LANE, machine, part: isServer ? apiServer : client, target: isServer ? `${machine}/kube-apiserver` : machine };
 }
 
 export function electionRecording(election: Election, context: ElectionContext): Recording {
@@ -180,5 +187,5 @@ export function electionRecording(election: Election, context: ElectionContext):
   const members = names.map((name) => ({ name })).sort(byNaturalName);
   const lanes = [...(client ? [{ id: CLIENT_LANE, name: client.part }] : []), ...members.map(({ name }) => ({ id: name, name: 'etcd' }))];
   const outcome = steps.findIndex(({ note }) => note?.text === texts.notes.leader);
-  return { title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen, wallMs, lanes, steps, ...(outcome >= 0 && { outcome }) };
+  return { title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen, wallMs, lanes, steps, lostTerm: heartbeats[0] && termOf(heartbeats[0]), ...(outcome >= 0 && { outcome }) };
 }

@@ -30,7 +30,7 @@ export const termOf = (span: Span): number => count(span, 'raft.term');
 /** When a follower received its last heartbeat. The span is recorded later, so this subtracts the heartbeat's age. */
 export const receivedMs = (span: Span): number => span.wallMs - count(span, 'election.age_ms');
 
-const isSent = (span: Span, ...types: string[]): boolean => span.name === 'election.send' && types.includes(typeOf(span));
+export const isSent = (span: Span, ...types: string[]): boolean => span.name === 'election.send' && types.includes(typeOf(span));
 const latest = (spans: readonly Span[], timeOf = (span: Span): number => span.wallMs): number => Math.max(...spans.map(timeOf));
 
 /**

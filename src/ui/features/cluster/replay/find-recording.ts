@@ -4,7 +4,7 @@ import type { Views } from '../../../state/context.ts';
 import type { RecordingChoice } from '../../../state/router/route.ts';
 import { followRequest } from '../../../model/trace/hops.ts';
 import { electionRecording } from './election-recording.ts';
-import { isElectionSettled, latestElection } from './election-spans.ts';
+import { isElectionSettled, latestElection, termOf, type Election } from './election-spans.ts';
 import type { Recording } from './recording.ts';
 import { requestRecording } from './request-recording.ts';
 import { commandToReplay, isRequestSettled, replayableCommands } from './request-spans.ts';
@@ -17,15 +17,16 @@ export interface Found {
   readonly recording: () => Recording;
   /** False while more spans are likely to arrive. */
   readonly isSettled: boolean;
+  readonly election?: Election;
 }
 
-function findElection({ lab, trace }: Sources): Found | undefined {
+function findElection({ afterTerm = 0 }: RecordingChoice, { lab, trace }: Sources): Found | undefined {
   const nowMs = lab.clock.exactMs;
   const election = latestElection(trace.electionSpans, nowMs);
-  if (!election) return undefined;
+  if (!election?.events.some((span) => termOf(span) > afterTerm)) return undefined;
   const machines = [...lab.machines.values()];
   const context = { story: lab.failover.story, machineAt: (at: string) => machines.find(({ address }) => address === at)?.name };
-  return { recording: () => electionRecording(election, context), isSettled: isElectionSettled(election, nowMs) };
+  return { recording: () => electionRecording(election, context), isSettled: isElectionSettled(election, nowMs), election };
 }
 
 function findRequest({ traceId }: RecordingChoice, { lab, trace }: Sources, mustChange: boolean): Found | undefined {
@@ -41,4 +42,4 @@ function findRequest({ traceId }: RecordingChoice, { lab, trace }: Sources, must
 
 /** Returns undefined if there's no matching recording. With `mustChange`, read-only commands are ignored. */
 export const findRecording = (choice: RecordingChoice, sources: Sources, mustChange = false): Found | undefined =>
-  choice.of === 'election' ? findElection(sources) : findRequest(choice, sources, mustChange);
+  choice.of === 'election' ? findElection(choice, sources) : findRequest(choice, sources, mustChange);

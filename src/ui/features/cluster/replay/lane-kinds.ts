@@ -2,7 +2,7 @@
 import { replayTexts } from '#texts/en/replay.ts';
 import type { ComponentKind } from '../../../components/component-kinds.ts';
 
-/** Returns the kind for the name of a lane, or of a part of the small map. Clients other than kubectl and extension servers have none. */
+/** Returns the kind for the name of a lane. Clients other than kubectl and extension servers have none. */
 export function kindOfLane(name: string): ComponentKind | undefined {
   const { lanes } = replayTexts();
   return new Map<string, ComponentKind>([

@@ -88,9 +88,9 @@
   }
   .where {
     flex: none;
-    display: flex;
     width: 384px;
-    overflow: hidden;
+    overflow: hidden auto;
+    background: var(--bg);
   }
   .help {
     display: none;

@@ -10,8 +10,10 @@ export interface Lane {
 export interface Place {
   readonly lane: string;
   readonly machine: string;
-  /** The component's name on the small map. It's '' for a machine that is drawn as a whole. */
+  /** The component's name. It's '' for a whole machine. */
   readonly part: string;
+  /** Its place on the map, as `machine` or `machine/component`. */
+  readonly target: string;
 }
 
 export interface Arrow {
@@ -27,8 +29,12 @@ export interface Mark {
   readonly isFault?: boolean;
 }
 
+/** An etcd member's role in a step. One that takes no part, such as the old leader, is `lost`. */
+export type MemberRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'lost';
+
 /** The role or condition of a lane's component. */
 export interface LaneState {
+  readonly role: MemberRole;
   readonly label: string;
   readonly tone?: 'leader' | 'down' | undefined;
 }
@@ -60,6 +66,8 @@ export interface Recording {
   readonly steps: readonly Step[];
   /** The index of the step that decides it, such as the vote that wins an election. */
   readonly outcome?: number;
+  /** The term of the leader whose loss began an election. */
+  readonly lostTerm?: number | undefined;
 }
 
 /** Consecutive steps of one phase. */

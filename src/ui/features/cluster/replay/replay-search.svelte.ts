@@ -14,6 +14,8 @@ import { findRecording, type Found } from './find-recording.ts';
 const POLL_MS = 250;
 /** Lab milliseconds that a command's span may need to reach the page. */
 const SPAN_WAIT_MS = 2_000;
+/** Lab milliseconds to wait for an election that is about to begin. */
+const ELECTION_WAIT_MS = 30_000;
 
 /** Returns a command that creates a Deployment under a name that is still free. */
 async function exampleCommand(lab: Lab): Promise<string> {
@@ -38,6 +40,7 @@ export class ReplaySearch {
   constructor(choice: RecordingChoice, views: Views) {
     this.#choice = choice;
     this.#views = views;
+    if (choice.afterTerm !== undefined) this.#expectedUntilMs = views.lab.clock.exactMs + ELECTION_WAIT_MS;
     if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views, true)) void this.runExample();
   }
 

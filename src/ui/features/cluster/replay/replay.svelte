@@ -8,6 +8,7 @@
   import { getViews } from '../../../state/context.ts';
   import Marked from '../../../components/marked.svelte';
   import { awaitsPrediction } from '../../../state/neutral.ts';
+  import { playsOnMap } from '../../../state/router/route.ts';
   import Player from './player.svelte';
   import { ReplaySearch } from './replay-search.svelte.ts';
   import Button from '../../../components/button.svelte';
@@ -16,7 +17,7 @@
   const views = getViews();
   const { lab, router, layout, learning } = views;
   const texts = $derived(replayTexts().player);
-  const choice = $derived(router.replay?.of === 'beats' ? undefined : router.replay);
+  const choice = $derived(playsOnMap(router.replay) ? undefined : router.replay);
   let search = $state.raw<ReplaySearch>();
   const dropReplay = (): void => router.dropRecording();
   const opener = document.activeElement;

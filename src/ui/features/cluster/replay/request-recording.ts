@@ -24,9 +24,20 @@ type TracedHop = Hop & { readonly span: Span };
 
 const objectOf = (span: Span): string => text(span, 'k8s.object.name') || text(span, 'k8s.pod.name') || text(span, 'k8s.object.key');
 
+const COMPONENTS: Partial<Record<LaneId, string>> = {
+  apiServer: 'kube-apiserver',
+  etcd: 'etcd',
+  followers: 'etcd',
+  controllers: 'kube-controller-manager',
+  scheduler: 'kube-scheduler',
+  kubelet: 'kubelet',
+  runtime: 'containerd',
+};
+
 function placeOf(lane: LaneId, machine: string): Place {
   const isWhole = lane === 'client' || lane === 'balancer';
-  return { lane, machine, part: isWhole ? '' : replayTexts().lanes[lane === 'followers' ? 'etcd' : lane] };
+  const target = COMPONENTS[lane] ? `${machine}/${COMPONENTS[lane]}` : machine;
+  return { lane, machine, target, part: isWhole ? '' : replayTexts().lanes[lane === 'followers' ? 'etcd' : lane] };
 }
 
 class RequestSteps {

@@ -1,7 +1,7 @@
 <!-- The replay's sequence diagram, with a lane for each component and a row for each message. Only the current row is a tab stop. -->
 <script lang="ts">
   import { replayTexts } from '#texts/en/replay.ts';
-  import { createTextWidth } from '../map/text-width.ts';
+  import { textWidth } from '../map/text-width.ts';
   import { layOutDiagram } from './diagram-layout.ts';
   import LaneHead from './lane-head.svelte';
   import MessageRow from './message-row.svelte';
@@ -9,7 +9,6 @@
   import type { Recording } from './recording.ts';
 
   const { recording, playback }: { recording: Recording; playback: Playback } = $props();
-  const measure = createTextWidth();
   let available = $state(0);
   const heights = $state({ all: 0, heads: 0 });
   let scroller: HTMLElement;
@@ -35,7 +34,7 @@
       </div>
       <ol class="plain-list" aria-label={replayTexts().player.messages}>
         {#each diagram.indexes as index (index)}
-          <li><MessageRow steps={recording.steps} {index} {diagram} {playback} {measure} /></li>
+          <li><MessageRow steps={recording.steps} {index} {diagram} {playback} {textWidth} /></li>
         {/each}
       </ol>
     </div>

@@ -11,19 +11,23 @@
   import Map from '../map/map.svelte';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
+  import { playsOnMap } from '../../../state/router/route.ts';
   import ViewSwitch from './view-switch.svelte';
 
   const { lab, router, learning, parameters } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
   const loadBeats = () => import('../replay/beats/beat-player.svelte');
+  const loadElection = () => import('../replay/election-player.svelte');
   const loadNoCluster = () => import('./no-cluster-scene.svelte');
+  const election = $derived(router.replay?.of === 'election-steps' ? router.replay : undefined);
   const shown = $derived(router.scene.show);
   const load = $derived(LAZY_SCENES[router.scene.show]);
 </script>
 
-{#if router.replay && router.replay.of !== 'beats' && !lab.isPast}<Lazy load={loadReplay} />{/if}
+{#if router.replay && !playsOnMap(router.replay) && !lab.isPast}<Lazy load={loadReplay} />{/if}
 <div class="scene-stage fill">
   {#if router.replay?.of === 'beats' && !lab.isPast}<Lazy load={loadBeats} />{/if}
+  {#if election && !lab.isPast}{#key election}<Lazy load={loadElection} props={{ choice: election }} />{/key}{/if}
   <!-- The full page has the switch above all of the lab's views. -->
   {#if parameters.embed}<ViewSwitch />{/if}
   {#if mustHideFault(learning)}<p class="soft">{mapTexts().hidden}</p>

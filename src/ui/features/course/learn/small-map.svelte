@@ -2,17 +2,17 @@
 <script lang="ts">
   import { kindOf, lookOf } from '../../../components/component-kinds.ts';
 
-  /** The boxes in one column, which has a control plane node and a worker node, as [components, x, y, width]. */
+  /** The boxes in one column, which has a worker node and a control plane node, as [components, x, y, width]. */
   const PARTS = [
-    [['kube-apiserver'], 3, 12, 23],
-    [['kube-scheduler'], 3, 18, 10.5],
-    [['kube-controller-manager', 'cloud-controller-manager'], 15.5, 18, 10.5],
-    [['etcd'], 3, 24, 23],
-    [['kubelet'], 3, 38, 6.5],
-    [['containerd'], 11.25, 38, 6.5],
-    [['kube-proxy'], 19.5, 38, 6.5],
-    [['containerd', 'coredns'], 3, 44, 5],
-    [['containerd', 'metrics-server'], 10, 44, 5],
+    [['containerd', 'coredns'], 3, 3, 5],
+    [['containerd', 'metrics-server'], 10, 3, 5],
+    [['kubelet'], 3, 9, 6.5],
+    [['containerd'], 11.25, 9, 6.5],
+    [['kube-proxy'], 19.5, 9, 6.5],
+    [['kube-apiserver'], 3, 32, 23],
+    [['kube-scheduler'], 3, 38, 10.5],
+    [['kube-controller-manager', 'cloud-controller-manager'], 15.5, 38, 10.5],
+    [['etcd'], 3, 44, 23],
   ] as const;
 
   const { about }: { about: readonly string[] } = $props();
@@ -24,11 +24,11 @@
 </script>
 
 <svg width="93" height="52" viewBox="-0.5 -0.5 93 52" aria-hidden="true">
-  <rect style:--hue={hueOf(['workstation'])} width="14" height="5" rx="1.5" />
-  <rect style:--hue={hueOf(['load-balancer', 'haproxy', 'keepalived'])} x="34" width="23" height="5" rx="2.5" />
+  <rect style:--hue={hueOf(['workstation'])} y="20" width="14" height="5" rx="1.5" />
+  <rect style:--hue={hueOf(['load-balancer', 'haproxy', 'keepalived'])} x="34" y="20" width="23" height="5" rx="2.5" />
   {#each [0, 31, 62] as left (left)}
-    <rect x={left} y="9" width="29" height="22" rx="3" />
-    <rect x={left} y="35" width="29" height="16" rx="3" />
+    <rect x={left} y="29" width="29" height="22" rx="3" />
+    <rect x={left} width="29" height="16" rx="3" />
     {#each PARTS as [names, x, y, width], at (at)}
       <rect style:--hue={hueOf(names)} x={left + x} {y} {width} height="4" rx="1.5" />
     {/each}

@@ -8,7 +8,7 @@ import { isView } from '../../../state/named-panels.ts';
 import { steady } from '../../../state/updates/steady.ts';
 import { followDrill } from './follow-drill.svelte.ts';
 import { stepPicture } from './step-picture.ts';
-import { hidesVisitors, showsVisitors, stepScene } from './step-scene.ts';
+import { hidesVisitors, needsTerminal, replayOf, showsVisitors, stepScene } from './step-scene.ts';
 import { stepSpots } from './step-spots.ts';
 
 /**
@@ -75,7 +75,8 @@ function followReplay({ router, layout, parameters }: Views, view: LessonView): 
       awaitedAt = -1;
       // Don't open the replay if it would cover the step's result, or output that the learner is about to read. Beats leave the terminal.
       if (!isLearnerHere || !router.reaches('map') || layout.isCompact || (layout.isReadingStep && of !== 'beats')) return;
-      untrack(() => router.openReplay(of === 'beats' && traceId ? { of, traceId, isUnasked: true } : { of, isUnasked: true }));
+      const choice = of === 'beats' && traceId ? { of, traceId } : replayOf(of);
+      untrack(() => router.openReplay({ ...choice, isUnasked: true }));
       // Don't add a browser history entry, because the learner didn't ask for this replay.
       router.takeNavigation();
     }
@@ -118,10 +119,13 @@ function followHeights({ router, layout, terminals }: Views, view: LessonView): 
     void view.at;
     layout.startStep(large);
     untrack(() => {
+      // A command that is still running, such as a watch, stays in view.
+      terminals.startStep(needsTerminal(view.lesson, view.at) || terminals.front?.tracker?.current !== undefined);
       if (router.stage !== router.home && router.stage !== stepScene(view.lesson, view.at).show) layout.enlarge('scene');
     });
     return () => layout.startStep(undefined);
   });
+  $effect(() => () => terminals.startStep(undefined));
   $effect(() => {
     if (layout.large === 'terminal' && terminals.isHidden) terminals.resetHeight();
   });

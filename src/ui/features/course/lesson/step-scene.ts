@@ -1,6 +1,7 @@
 /** Resolves a step's scene and layout, with defaults for what its file doesn't set. */
 import { allSteps, commandsIn, stepAt, visitedAt, type Lesson, type Step } from '#lessons';
 import type { LargeRegion } from '../../../state/layout.svelte.ts';
+import type { ReplayChoice } from '../../../state/router/route.ts';
 
 type Shown = Exclude<NonNullable<Step['scene']>['show'], 'output'>;
 
@@ -26,3 +27,15 @@ export function hidesVisitors(lesson: Lesson, at: number, isAsking: boolean): bo
 
 export const showsVisitors = (lesson: Lesson, at: number): boolean =>
   Boolean(visitedAt(allSteps(lesson), at)) && !hidesVisitors(lesson, at, false);
+
+/** Whether a step opens with the terminal: it has commands, or expects the learner to type some, or is about output. */
+export function needsTerminal(lesson: Lesson, at: number): boolean {
+  const step = stepAt(lesson, at);
+  if (!step) return false;
+  const expectsCommands = !step.act && step.solutions.flat().some((play) => play.do === 'run');
+  const hasCommands = commandsIn([...(at === 0 ? lesson.introduction : []), ...step.text]).length > 0;
+  return hasCommands || expectsCommands || stepScene(lesson, at).large === 'terminal';
+}
+
+/** The replay that a step's `replay` opens. An election plays on the map. */
+export const replayOf = (of: 'election' | 'request' | 'beats'): ReplayChoice => (of === 'election' ? { of: 'election-steps' } : { of });

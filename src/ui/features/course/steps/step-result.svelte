@@ -3,6 +3,7 @@
   import type { Step } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import { getViews } from '../../../state/context.ts';
+  import { replayOf } from '../lesson/step-scene.ts';
   import Lazy from '../../../components/lazy.svelte';
   import Blocks from './blocks.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -45,7 +46,7 @@
   {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay}<Button
       class="lesson-button"
       data-does="replay"
-      onclick={() => router.openReplay({ of: replay })}>{texts.step.replay[replay]}</Button
+      onclick={() => router.openReplay(replayOf(replay))}>{texts.step.replay[replay]}</Button
     >{/if}
   {#if etcdKey && (router.stage !== 'etcd' || router.etcdKey !== etcdKey || layout.isCompact)}
     <Button class="lesson-button" data-does="show-key" onclick={showKey}>{texts.step.showKey}</Button>

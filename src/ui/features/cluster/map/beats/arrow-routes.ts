@@ -1,5 +1,5 @@
 /** Finds right-angled paths between tiles that keep clear of text, and a free place for each label. It knows only boxes, so any layout works. */
-import type { Box } from '../link-shapes.ts';
+import { bottom, grown, right, type Box } from '../link-shapes.ts';
 
 export type Point = readonly [x: number, y: number];
 
@@ -15,7 +15,11 @@ const STEPS: readonly Point[] = [
   [0, -1],
 ];
 /** The distance between a label and its line. */
-const LABEL_GAP_PX = 9;
+const LABEL_GAP_PX = 7;
+/** How much of a line stays visible on either side of a label that lies on it. */
+const LINE_END_PX = 12;
+/** What a label's place costs, besides its distance: beside its line instead of on it, away from it, and on the blank part of a tile. */
+const LABEL_COSTS = { beside: 30, away: 120, tile: 50 };
 /** How far a label may move from its place if there's no room beside its line. */
 const LABEL_REACH_CELLS = 20;
 
@@ -28,13 +32,15 @@ interface Port {
 }
 
 const toCell = (px: number): number => Math.round(px / CELL_PX);
-const grown = ({ x, y, width, height }: Box, px: number): Box => ({ x: x - px, y: y - px, width: width + 2 * px, height: height + 2 * px });
 const between = ([x1, y1]: Point, [x2, y2]: Point): Box => ({
   x: Math.min(x1, x2),
   y: Math.min(y1, y2),
   width: Math.abs(x1 - x2),
   height: Math.abs(y1 - y2),
 });
+
+const overlap = (a: Box, b: Box): boolean => a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
+const segmentsOf = (path: readonly Point[]): Box[] => path.slice(1).map((point, at) => between(path[at]!, point));
 
 /** Returns a path that runs beside this one, on its right for a positive distance. */
 export function beside(path: readonly Point[], px: number): Point[] {
@@ -51,6 +57,9 @@ export class Terrain {
   readonly #columns: number;
   readonly #rows: number;
   readonly #costs: Uint8Array;
+  /** What no label may cover: texts, other labels and lines. */
+  readonly #texts: Box[] = [];
+  readonly #lines: (readonly Point[])[] = [];
 
   constructor(widthPx: number, heightPx: number) {
     this.#columns = Math.floor(widthPx / CELL_PX);
@@ -59,6 +68,7 @@ export class Terrain {
   }
 
   add(box: Box, cost: number, marginPx = 0): void {
+    if (cost === COSTS.text) this.#texts.push(grown(box, marginPx));
     for (const cell of this.#cellsIn(grown(box, marginPx))) this.#costs[cell] = Math.max(this.#costs[cell]!, cost);
   }
 
@@ -81,33 +91,50 @@ export class Terrain {
       this.add(between(corners[at]!, point), COSTS.nearArrow, 2 * CELL_PX);
       this.add(between(corners[at]!, point), COSTS.arrow, CELL_PX);
     });
+    this.#lines.push(corners);
     return corners;
   }
 
-  /** Reserves a place beside a path, as close as possible to the point `near`. Returns undefined if the label would cover something. */
-  placeLabel(path: readonly Point[], width: number, height: number, near: Point): Box | undefined {
-    const places = path.slice(1).flatMap((point, at) => {
-      const line = between(path[at]!, point);
-      return Array.from({ length: Math.floor((line.width + line.height) / CELL_PX) + 1 }, (_, step): Point[] => {
-        const along = step * CELL_PX;
-        if (line.width === 0) return [line.x + LABEL_GAP_PX, line.x - LABEL_GAP_PX - width].map((x) => [x, line.y + along - height / 2]);
-        return [line.y - LABEL_GAP_PX - height, line.y + LABEL_GAP_PX].map((y) => [line.x + along - width / 2, y]);
-      }).flat();
+  /**
+   * Reserves a place for a path's label, as close as possible to the point `near`: on the path if `mayCover` and there's room, and otherwise
+   * beside it. Returns undefined if the label would cover something.
+   */
+  placeLabel(path: readonly Point[], width: number, height: number, near: Point, mayCover: boolean): Box | undefined {
+    const placeAt = (x: number, y: number, cost: number) => ({
+      box: { x: x - width / 2, y: y - height / 2, width, height },
+      cost: cost + Math.hypot(x - near[0], y - near[1]),
+      isOnLine: cost === 0,
     });
-    const distance = ([x, y]: Point): number => Math.hypot(x + width / 2 - near[0], y + height / 2 - near[1]);
+    const along = segmentsOf(path).flatMap((line) => {
+      const isVertical = line.width === 0;
+      const lengthPx = line.width + line.height;
+      const endPx = LINE_END_PX + (isVertical ? height : width) / 2;
+      const asidePx = LABEL_GAP_PX + (isVertical ? width : height) / 2;
+      return Array.from({ length: Math.floor(lengthPx / CELL_PX) + 1 }, (_, step) => step * CELL_PX).flatMap((px) => {
+        const offsets = mayCover && px >= endPx && px <= lengthPx - endPx ? [0, -asidePx, asidePx] : [-asidePx, asidePx];
+        return offsets.map((offset) => {
+          const cost = offset === 0 ? 0 : LABEL_COSTS.beside;
+          return isVertical ? placeAt(line.x + offset, line.y + px, cost) : placeAt(line.x + px, line.y + offset, cost);
+        });
+      });
+    });
     const offsets = Array.from({ length: 2 * LABEL_REACH_CELLS + 1 }, (_, at) => (at - LABEL_REACH_CELLS) * CELL_PX);
-    const around = offsets.flatMap((dx) => offsets.map((dy): Point => [near[0] - width / 2 + dx, near[1] - height / 2 + dy]));
-    const box = [places, around]
-      .flatMap((each) => each.sort((a, b) => distance(a) - distance(b)))
-      .map(([x, y]) => ({ x, y, width, height }))
-      .find((each) => this.#isFree(each));
-    if (box) this.add(box, COSTS.text);
-    return box;
+    const around = offsets.flatMap((dx) => offsets.map((dy) => placeAt(near[0] + dx, near[1] + dy, LABEL_COSTS.away)));
+    let best: { box: Box; cost: number } | undefined;
+    for (const { box, cost, isOnLine } of [...along, ...around].sort((a, b) => a.cost - b.cost)) {
+      if (best && cost >= best.cost) break;
+      if (!this.#isFree(box, isOnLine ? path : undefined)) continue;
+      const total = cost + (this.#cellsIn(box).some((cell) => this.#costs[cell] === COSTS.tile) ? LABEL_COSTS.tile : 0);
+      if (!best || total < best.cost) best = { box, cost: total };
+    }
+    if (best) this.add(best.box, COSTS.text);
+    return best?.box;
   }
 
-  #isFree(box: Box): boolean {
-    const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= this.#columns * CELL_PX && box.y + box.height <= this.#rows * CELL_PX;
-    return isInside && this.#cellsIn(box).every((cell) => this.#costs[cell]! < COSTS.nearText);
+  #isFree(box: Box, covered: readonly Point[] | undefined): boolean {
+    const isInside = box.x >= 0 && box.y >= 0 && right(box) <= this.#columns * CELL_PX && bottom(box) <= this.#rows * CELL_PX;
+    const lines = this.#lines.flatMap((line) => (line === covered ? [] : segmentsOf(line).map((each) => grown(each, LABEL_GAP_PX - 1))));
+    return isInside && !this.#texts.some((text) => overlap(text, box)) && !lines.some((line) => overlap(line, box));
   }
 
   #cellsIn({ x, y, width, height }: Box): number[] {

@@ -1,9 +1,9 @@
-<!-- The current beat's arrows, drawn over the map. Screen readers skip them, because the caption says the same. -->
+<!-- Messages as labeled arrows, drawn over the map or a still picture. Screen readers skip them, because the caption says the same. -->
 <script lang="ts">
   import Icon from '../../../../components/icon.svelte';
-  import { getViews } from '../../../../state/context.ts';
+  import type { BeatArrow } from '../../../../model/trace/beats/beat.ts';
   import { every } from '../../../../state/updates/every.ts';
-  import { createTextWidth } from '../text-width.ts';
+  import { textWidth } from '../text-width.ts';
   import type { Point } from './arrow-routes.ts';
   import { drawArrows, outlineOf, surveyOf, tileOf, type DrawnArrow } from './map-survey.ts';
 
@@ -12,16 +12,15 @@
   const CORNER_PX = 6;
   const HEAD = { lengthPx: 8, halfPx: 4.5 };
 
-  const { spotlight } = getViews();
-  const textWidth = createTextWidth();
+  /** `inView` is a target to scroll to. */
+  const { arrows, inView }: { arrows: readonly BeatArrow[]; inView?: string } = $props();
   let layer = $state<HTMLElement>();
   let drawn = $state.raw<readonly DrawnArrow[]>([]);
-  const beat = $derived(spotlight.replayed?.beat);
 
   $effect(() => {
     const sheet = layer?.parentElement;
-    if (!sheet || !beat) return;
-    const { arrows, actor } = beat;
+    if (!sheet) return;
+    const target = inView;
     let outlined = '';
     let surveyed = '';
     const draw = (): void => {
@@ -31,14 +30,14 @@
       outlined = outline;
       const survey = surveyOf(sheet, arrows);
       const text = JSON.stringify(survey);
-      if (text !== surveyed) drawn = drawArrows(survey, arrows, textWidth);
+      if (text !== surveyed) drawn = drawArrows(survey, arrows, (label) => textWidth(label, 12, 600));
       surveyed = text;
     };
     // Wait two frames, because the tiles decide in the first whether their notes fit.
     let frame = requestAnimationFrame(() => {
       frame = requestAnimationFrame(() => {
         draw();
-        showInFrame(sheet.parentElement!, tileOf(sheet, actor.target));
+        if (target !== undefined) showInFrame(sheet.parentElement!, tileOf(sheet, target));
       });
     });
     const stop = arrows.length > 0 ? every(SURVEY_MS, draw) : undefined;
@@ -103,14 +102,14 @@
 
 <style>
   div {
-    z-index: 1;
+    z-index: 2;
     color: var(--accent);
   }
-  /* Live messages and the leader's links have the arrows' color, so they step back. */
+  /* Live messages and a learner's own path have the arrows' color, so they step back. */
   :global(.sheet:has(> [data-beat-arrows]) > .marks) {
     display: none;
   }
-  :global(.sheet:has(> [data-beat-arrows]) > svg) {
+  :global(.sheet:has(> [data-beat-arrows]) > svg.below) {
     --accent: var(--link);
   }
   .failed {
@@ -134,12 +133,18 @@
   }
   span {
     position: absolute;
-    border-radius: var(--radius-cell);
-    background: var(--panel);
-    box-shadow: 0 0 0 1px color-mix(in srgb, currentColor 35%, var(--panel));
+    border-radius: 9px;
+    background: var(--accent);
+    box-shadow: 0 0 0 1px var(--panel);
+    color: var(--on-accent);
+    font-weight: 600;
     line-height: 18px;
     text-align: center;
     white-space: nowrap;
+  }
+  span.failed {
+    background: var(--bad);
+    color: var(--panel);
   }
   @media (forced-colors: active) {
     svg,

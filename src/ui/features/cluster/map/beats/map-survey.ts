@@ -5,7 +5,7 @@ import type { BeatArrow } from '../../../../model/trace/beats/beat.ts';
 import type { Box } from '../link-shapes.ts';
 import { beside, COSTS, Terrain, type Point } from './arrow-routes.ts';
 
-const LABEL = { heightPx: 18, paddingPx: 24 };
+const LABEL = { heightPx: 18, paddingPx: 28 };
 /** How far two opposite arrows are from the path that they share. */
 const LANE_PX = 4.5;
 
@@ -74,7 +74,7 @@ export function surveyOf(sheet: Element, arrows: readonly BeatArrow[]): Survey {
     size: boxOf(origin),
     cards: boxesOf(sheet.querySelectorAll('article[data-machine]')),
     tiles: boxesOf(sheet.querySelectorAll(':is([data-thing], [data-component]):not(article)')),
-    texts: [...textRectsIn(sheet).map(boxOf), ...boxesOf(sheet.querySelectorAll('.kind-icon, .badge'))],
+    texts: [...textRectsIn(sheet).map(boxOf), ...boxesOf(sheet.querySelectorAll('.kind-icon, .badge, .lucide:not([data-beat-arrows] *), .seats'))],
     stops: arrows.map(stopsOf),
   };
 }
@@ -94,7 +94,9 @@ function legsOf(terrain: Terrain, boxes: readonly Box[]): Point[][] {
 
 export function drawArrows(survey: Survey, arrows: readonly BeatArrow[], textWidth: (text: string) => number): DrawnArrow[] {
   const terrain = new Terrain(survey.size.width, survey.size.height);
-  for (const box of survey.cards) terrain.add(box, COSTS.card, 3);
+  // Messages between etcd's members stay in its band, which runs through the cards.
+  const isInBand = arrows.every(({ from, to }) => from.endsWith('/etcd') && to.endsWith('/etcd'));
+  for (const box of isInBand ? [] : survey.cards) terrain.add(box, COSTS.card, 3);
   for (const box of survey.tiles) terrain.add(box, COSTS.tile, 1);
   for (const box of survey.texts) terrain.add(box, COSTS.nearText, 5);
   for (const box of survey.texts) terrain.add(box, COSTS.text, 1);
@@ -111,8 +113,8 @@ export function drawArrows(survey: Survey, arrows: readonly BeatArrow[], textWid
     const [start, corner] = path as [Point, Point];
     // Put each label where its arrow begins, and the same label only once.
     const near = path.length === 2 ? ([(start[0] + corner[0]) / 2, (start[1] + corner[1]) / 2] as const) : corner;
-    const isFirst = arrows.findIndex((each) => each.label === label) === at;
-    const labelBox = isFirst ? terrain.placeLabel(path, Math.ceil(textWidth(label)) + LABEL.paddingPx, LABEL.heightPx, near) : undefined;
+    const isFirst = label !== '' && arrows.findIndex((each) => each.label === label) === at;
+    const labelBox = isFirst ? terrain.placeLabel(path, Math.ceil(textWidth(label)) + LABEL.paddingPx, LABEL.heightPx, near, oppositeOf(arrow) < 0) : undefined;
     const lanes = oppositeOf(arrow) < 0 ? paths : paths.map((each) => beside(each, LANE_PX));
     return { paths: lanes, label, icon: iconOf(start, path.at(-1)!), labelBox, hasFailed };
   });

@@ -1,27 +1,38 @@
 <!-- The current beat's sentence, with its position and the replay's controls. -->
+<script lang="ts" module>
+  import type { Snippet } from 'svelte';
+  import type { Beat } from '../../../../model/trace/beats/beat.ts';
+
+  type Sentence = Pick<Beat, 'id' | 'text' | 'detail' | 'halt'>;
+
+  export interface CaptionProps {
+    beats: readonly Sentence[];
+    index: number;
+    isReady: boolean;
+    /** What the last beat offers in place of Next. */
+    next?: { readonly label: string; act(): void } | undefined;
+    /** The way to more detail. */
+    tools: Snippet;
+    onGo: (index: number) => void;
+    onExit: () => void;
+  }
+</script>
+
 <script lang="ts">
   import { beatTexts } from '#texts/en/beats.ts';
   import { announceText } from '../../../../components/announce.ts';
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';
-  import type { Beat } from '../../../../model/trace/beats/beat.ts';
   import BeatText from './beat-text.svelte';
-  import ReplayMenu from './replay-menu.svelte';
 
-  interface Props {
-    beats: readonly Beat[];
-    index: number;
-    traceId: string;
-    onGo: (index: number) => void;
-    onExit: () => void;
-  }
-  const { beats, index, traceId, onGo, onExit }: Props = $props();
+  const { beats, index, isReady, next, tools, onGo, onExit }: CaptionProps = $props();
+  const isAtEnd = $derived(index === beats.length - 1);
   const texts = $derived(beatTexts().player);
   const { halt, id } = $derived(beats[index]!);
   const hasStopped = $derived(halt === 'failed' || halt === 'stuck');
 </script>
 
-{#snippet words({ text, detail }: Beat)}
+{#snippet words({ text, detail }: Sentence)}
   <p><BeatText {text} /></p>
   {#if detail}<code class="detail" title={detail}>{detail}</code>{/if}
 {/snippet}
@@ -29,22 +40,22 @@
 <div class="caption" data-beat={id}>
   <b class="position" class:stopped={hasStopped} aria-hidden="true"
     >{#if halt}<Icon name={hasStopped ? 'Ban' : 'CircleDashed'} />{/if}
-    {texts.position(index + 1, beats.length)}</b
+    {isReady ? texts.position(index + 1, beats.length) : ''}</b
   >
   <div class="words">
     <div data-sentence {@attach announceText}>
-      <span class="visually-hidden">{texts.position(index + 1, beats.length)}:</span>
+      {#if isReady}<span class="visually-hidden">{texts.position(index + 1, beats.length)}:</span>{/if}
       {@render words(beats[index]!)}
     </div>
     <!-- The longest beat sets the height, so that the map keeps still. -->
     {#each beats as beat, at (at)}<div class="spacer">{@render words(beat)}</div>{/each}
   </div>
-  <ReplayMenu {traceId} />
+  {@render tools()}
   <Button data-does="previous-beat" title={texts.back} aria-disabled={index === 0} onclick={() => onGo(index - 1)}
     ><Icon name="ChevronLeft" /> <span class="wide">{texts.back}</span></Button
   >
-  <Button data-does="next-beat" aria-disabled={index === beats.length - 1} onclick={() => onGo(index + 1)}
-    >{texts.next} <Icon name="ChevronRight" /></Button
+  <Button data-does="next-beat" aria-disabled={isAtEnd && !next} onclick={() => (isAtEnd && next ? next.act() : onGo(index + 1))}
+    >{isAtEnd && next ? next.label : texts.next} <Icon name="ChevronRight" /></Button
   >
   <Button variant="quiet" data-does="exit-replay" aria-label={texts.exit} title={texts.exit} onclick={onExit}><Icon name="X" /></Button>
 </div>
@@ -71,6 +82,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: center;
+    font-size: var(--text-read);
     line-height: 18px;
     overflow-wrap: anywhere;
   }
@@ -93,10 +105,13 @@
   .caption > :global(button) {
     min-height: 32px;
   }
-  .caption > :global(button:not(.quiet)) {
+  .caption > :global(button:not(.quiet, [aria-disabled='true'])) {
     background: var(--panel);
   }
   @container beats (600px <= width < 1100px) {
+    .words {
+      font-size: inherit;
+    }
     .caption :global(.wide) {
       position: absolute;
       clip-path: inset(50%);
@@ -112,6 +127,7 @@
     .words {
       grid-area: 1 / 1 / auto / -1;
       padding-right: var(--s2);
+      font-size: inherit;
       line-height: 17px;
     }
     .caption > :global(button) {

@@ -1,0 +1,24 @@
+/** Powers a machine on or off from the map, as an action that can be undone. */
+import { mapTexts } from '#texts/en/map.ts';
+import { reasonOf } from '#texts/reason-of.ts';
+import type { Views } from '../../../state/context.ts';
+import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
+
+/** The width of a power button, with the gap before it. */
+export const POWER_PX = 28;
+
+/** Faults are allowed wherever the map has its menus: not in a still picture, on a read-only page or in the past. */
+export const mayUsePower = (live: Views | undefined): boolean => live !== undefined && !live.parameters.readonly && !live.lab.isPast;
+
+export const powerLabel = (machine: string, isOn: boolean): string => mapTexts().power[isOn ? 'on' : 'off'](machine);
+
+/** Resolves to whether it worked. An error appears at the top of the page. */
+export async function setPower(view: LabView, machine: string, isOn: boolean, label = () => powerLabel(machine, isOn)): Promise<boolean> {
+  try {
+    await view.undo.run(label, () => (isOn ? view.lab?.machines.powerOn(machine) : view.lab?.machines.powerOff(machine)));
+    return true;
+  } catch (error) {
+    view.notify(() => `${label()}: ${reasonOf(error)}`, 'bad');
+    return false;
+  }
+}
