@@ -69,7 +69,7 @@ export const german: Translated<typeof english> = {
     sections: {
       cluster: [
         'Die Cluster-Szene',
-        'Jede Szene zeigt den aktuellen Zustand des Clusters. In der Cluster-Szene ist jeder große Kasten eine Maschine, und die Kästen darin sind ihre Komponenten. Wähle etwas aus, um zu sehen, was es tut, oder um eine Störung auszulösen.',
+        'Jede Szene zeigt den aktuellen Zustand des Clusters. In der Cluster-Szene ist jeder große Kasten eine Maschine, und die Kästen darin sind ihre Komponenten. Wähle etwas aus, um zu sehen, was es tut, oder um eine Störung auszulösen. Mit ihrem Power-Button schaltest du eine Maschine aus und ein.',
         {
           pairs: [
             ['Symbol und Farbton', 'Die Art der Komponente. Über ihren Zustand sagen sie nichts.'],
@@ -79,6 +79,7 @@ export const german: Translated<typeof english> = {
             ],
             ['Grün', 'Ein Pod, der bereit ist.'],
             ['Gelb, rot oder schraffiert', 'Eine Störung oder ein Ausfall. Ein Wort sagt immer, was los ist.'],
+            ['Eine graue Maschine', 'Sie ist ausgeschaltet.'],
             [
               'aktiv · 14 s',
               'Diese Instanz hält die Lease. Sie läuft in 14 Sekunden ab, wenn sie nicht erneuert wird. Die anderen Instanzen sind im Standby.',
@@ -88,7 +89,11 @@ export const german: Translated<typeof english> = {
               'Zahlen in etcd',
               'Die Indizes der neuesten Einträge im Raft-Log dieses Members. Einem Member im Rückstand fehlen die letzten.',
             ],
-            ['Linien', 'Verbindungen: Anfragen an die API-Server und Raft zwischen den etcd-Membern.'],
+            ['Linien', 'Die Verbindungen, über die Anfragen zu den API-Servern und von dort zu etcd gehen.'],
+            [
+              'Das Band',
+              'Ein etcd-Cluster, mit einem Sitz für jedes stimmberechtigte Member. Eine getrennte Verbindung oder eine Partition unterbricht das Band.',
+            ],
             [
               'noch aktiv',
               'Diese Instanz hat ihre Lease verloren, arbeitet aber noch bis zu 10 Sekunden weiter. Ihr Rand ist gestrichelt.',
@@ -107,7 +112,7 @@ export const german: Translated<typeof english> = {
       replay: [
         'Replays',
         'Nach einem kubectl-Befehl, der etwas ändert, zeigt „Abspielen“ in der Leiste des Terminals Satz für Satz auf der Karte, was er ausgelöst hat.',
-        '„Alle Stationen“ oder das Replay einer Wahl öffnet ein Sequenzdiagramm. Jede Komponente hat eine Spur, die Zeit läuft nach unten, und jeder Pfeil ist eine tatsächlich gesendete Nachricht. Mit den Pfeiltasten links und rechts gehst du es Schritt für Schritt durch.',
+        '„Alle Stationen“ öffnet ein Sequenzdiagramm, ebenso „Alle Nachrichten“ im Replay einer Wahl. Jede Komponente hat eine Spur, die Zeit läuft nach unten, und jeder Pfeil ist eine tatsächlich gesendete Nachricht. Mit den Pfeiltasten links und rechts gehst du es Schritt für Schritt durch.',
       ],
     },
   },

@@ -68,13 +68,14 @@ export const english = {
     sections: {
       cluster: [
         'The Cluster scene',
-        'Every scene is drawn from the cluster’s live state. In the Cluster scene, each large box is a machine, and the boxes inside it are its components. Select anything to see what it does, or to inject a fault.',
+        'Every scene is drawn from the cluster’s live state. In the Cluster scene, each large box is a machine, and the boxes inside it are its components. Select anything to see what it does, or to inject a fault. A machine’s power button turns it off and on.',
         {
           pairs: [
             ['Icon and hue', 'The kind of component. They never say how it’s doing.'],
             ['A crown', 'The instance that’s in charge: the etcd leader, or the scheduler or controller manager that holds the Lease.'],
             ['Green', 'A pod that’s ready.'],
             ['Amber, red, or hatched', 'A fault or a failure. A label always says which one.'],
+            ['A gray machine', 'It’s powered off.'],
             [
               'active · 14 s',
               'This instance holds the Lease, which expires in 14 seconds unless it’s renewed. The other instances are on standby.',
@@ -84,7 +85,8 @@ export const english = {
               'Numbers in etcd',
               'The indexes of the newest entries in that member’s Raft log. A member that’s behind is missing the last ones.',
             ],
-            ['Lines', 'Connections: requests to the API servers, and Raft between the etcd members.'],
+            ['Lines', 'The connections that carry requests to the API servers, and from there to etcd.'],
+            ['The band', 'One etcd cluster, with a seat for each voting member. A cut link or a partition breaks the band.'],
             ['still active', 'This instance has lost its Lease, but works for up to 10 more seconds. Its border is dashed.'],
           ],
         },
@@ -100,7 +102,7 @@ export const english = {
       replay: [
         'Replays',
         'After a kubectl command that changes something, “Replay” in the terminal’s bar shows on the map what it caused, one sentence at a time.',
-        '“Every hop” or the replay of an election opens a sequence diagram. Each component has a lane, time runs downward, and each arrow is a message that was really sent. Step through it with the Left and Right arrow keys.',
+        '“Every hop” opens a sequence diagram, and so does “Every message” in the replay of an election. Each component has a lane, time runs downward, and each arrow is a message that was really sent. Step through it with the Left and Right arrow keys.',
       ],
     },
   },
