@@ -14,6 +14,7 @@ describe('the address', () => {
       untainted: false,
       panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'],
       isConfined: false,
+      opensTerminal: false,
       start: 'auto',
       theme: 'auto',
       embed: false,
@@ -164,4 +165,13 @@ test('a URL changes only in the parameters that differ', () => {
   const href = 'https://lab.example/?lessons=a,b&step=2#map';
   expect(urlWith(href, { step: 2, task: undefined }).href).toBe(href);
   expect(urlWith(href, { lessons: undefined, seed: 0 }).href).toBe('https://lab.example/?step=2&seed=0#map');
+});
+
+test.each([
+  ['?panels=map,terminal', true],
+  [`?run=${encode('kubectl get nodes')}`, true],
+  ['?panels=map', false],
+  ['?embed=1', false],
+])('%s opens the terminal: %s', (search, opensTerminal) => {
+  expect(readParameters(search).opensTerminal).toBe(opensTerminal);
 });

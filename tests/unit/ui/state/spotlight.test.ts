@@ -20,11 +20,20 @@ test('a beat goes before a request’s hops, those before a question, and that b
 
 test('shows the details of the step, and all of them in an embed without a lesson or on request', () => {
   const create = (isEmbedded: boolean) => new Spotlight({ machines: new Map() }, { followed: undefined }, isEmbedded);
-  expect([create(false).shows('terms'), create(true).shows('terms'), create(true).shows('quorum')]).toEqual([false, true, false]);
+  expect([create(false).shows('terms'), create(true).shows('terms')]).toEqual([false, true]);
   const spotlight = create(true);
   spotlight.picture = { parts: ['etcd'], pointedAt: [], details: ['quorum'], hasVisitors: false };
   const drawn = () => [spotlight.parts, spotlight.shows('terms'), spotlight.shows('quorum')];
   expect(drawn()).toEqual([['etcd'], false, true]);
   spotlight.isAllShown = true;
   expect(drawn()).toEqual([undefined, true, true]);
+});
+
+test('shows the quorum unless a step leaves it out', () => {
+  const spotlight = new Spotlight({ machines: new Map() }, { followed: undefined });
+  expect(spotlight.shows('quorum')).toBe(true);
+  spotlight.picture = { parts: ['etcd'], pointedAt: [], details: [], hasVisitors: false };
+  expect(spotlight.shows('quorum')).toBe(false);
+  spotlight.isAllShown = true;
+  expect(spotlight.shows('quorum')).toBe(true);
 });

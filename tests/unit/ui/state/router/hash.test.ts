@@ -21,6 +21,7 @@ test.each([
   ['#map?scene=workloads&workload=web', route({ scene: { show: 'workloads', workload: 'web' } })],
   ['#map?scene=access&binding=%2Fadmins', route({ scene: { show: 'access', binding: '/admins' } })],
   ['#map?replay=election', route({ replay: { of: 'election' } })],
+  ['#map?replay=election-steps', route({ replay: { of: 'election-steps' } })],
   ['#map/link/cp-1/cp-2', route({ selection: { kind: 'link', machine: 'cp-1', other: 'cp-2' } })],
   ['#map/browser/web%3A8080%2Fcart', route({ panel: 'browser', browsing: 'web:8080/cart' })],
   ['#practice/exam/1000', route({ stage: 'practice', topic: 'exam/1000' })],

@@ -85,3 +85,29 @@ test('an editor gets more room, and gives it back unless the user has resized th
   terminals.fitProgram(1_000);
   expect(terminals.heightPx).toBe(400);
 });
+
+test('a step opens or folds the terminal, and the Lab gets its own state back', () => {
+  const terminals = new Terminals();
+  const after = (change: () => void): boolean => {
+    change();
+    return terminals.isUnfolded;
+  };
+  const step = (isOpen: boolean | undefined): boolean => after(() => terminals.startStep(isOpen));
+  const unfold = (): boolean => after(() => terminals.unfold());
+  expect([terminals.isUnfolded, step(true), step(false), unfold(), step(false)]).toEqual([false, true, false, true, false]);
+  expect([step(undefined), unfold(), step(false), step(undefined)]).toEqual([false, true, false, true]);
+});
+
+test('the next page load remembers whether the terminal was open, but only on a page that keeps it', () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const load = (isKept = true): Terminals => new Terminals({ isKept });
+  load(false).unfold();
+  load().startStep(true);
+  expect(load().isUnfolded).toBe(false);
+  load().unfold();
+  expect([load().isUnfolded, load(false).isUnfolded]).toEqual([true, false]);
+  load().resize(0, 800);
+  expect(load().isUnfolded).toBe(false);
+});

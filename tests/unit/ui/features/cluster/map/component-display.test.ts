@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
-import { componentDisplay } from '../../../../../../src/ui/features/cluster/map/component-display.ts';
+import { componentDisplay, isRemovedMember } from '../../../../../../src/ui/features/cluster/map/component-display.ts';
 
 const machineWith = (name: string, state: MachineInfo['state'], ...components: ComponentInfo[]): MachineInfo => ({
   name,
@@ -27,4 +27,16 @@ test('what is on a frozen machine stands still and does not act', () => {
 
 test('a component of a machine that is off is off, too', () => {
   for (const state of ['off', 'down'] as const) expect(componentDisplay(machineWith('a', state), 'kubelet').style.label).toBe('off');
+});
+
+test.each([
+  ['stopped and no longer listed', 'stopped', ['b'], 'control-plane', true],
+  ['failed and no longer listed', 'failed', ['b'], 'control-plane', true],
+  ['told that it was removed', 'removed', ['a', 'b'], 'host', true],
+  ['stopped but still listed', 'stopped', ['a', 'b'], 'control-plane', false],
+  ['running but not listed yet', 'running', ['b'], 'control-plane', false],
+  ['stopped while no list is known', 'stopped', [], 'control-plane', false],
+  ['stopped on a host that may never have joined', 'stopped', ['b'], 'host', false],
+] as const)('whether a member counts as removed: %s', (_, state, members, role, isRemoved) => {
+  expect(isRemovedMember({ ...machineWith('a', 'running', { name: 'etcd', state }), roles: [role] }, members)).toBe(isRemoved);
 });

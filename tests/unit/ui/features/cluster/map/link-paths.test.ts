@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { linkPaths } from '../../../../../../src/ui/features/cluster/map/link-paths.ts';
-import type { Box } from '../../../../../../src/ui/features/cluster/map/link-shapes.ts';
+import { grown, union, type Box } from '../../../../../../src/ui/features/cluster/map/link-shapes.ts';
 import { mapRows } from '../../../../../../src/ui/features/cluster/map/row-needs.ts';
 import { pointsAlong } from '../../../../../../src/ui/features/cluster/map/path-points.ts';
 import { apiPath, type ApiPath } from '../../../../../../src/ui/model/api-path.ts';
@@ -31,7 +31,7 @@ const input = {
   workers: ['worker-1'],
   etcdHosts: [],
   leader: 'cp-2',
-  marginPx: 16,
+  bandPx: 4,
   isUp: () => true,
   faultOf: () => undefined,
 };
@@ -49,27 +49,41 @@ describe('the links of the map', () => {
 
   test('begin and end at the boxes', () => {
     const paths = new Map(linkPaths(input).map(({ key, path }) => [key, path]));
-    expect(paths.get('workstation')).toBe('M100.5 20.5L200.5 20.5');
-    expect(paths.get('backend/lb/cp-1')).toMatch(/^M250.5 40.5L250.5 70.5L.*L150.5 100.5$/);
-    expect(paths.get('worker/worker-1')).toMatch(/^M300.5 20.5L\d+.5 20.5Q.*L250.5 300.5$/);
-    expect(paths.get('peer/cp-1/cp-2')).toBe('M200.5 126.5L300.5 126.5');
-  });
-
-  test('share a trunk, and have the last stretch to their machine alone', () => {
-    const links = linkPaths(input).filter(({ key }) => key.startsWith('backend/'));
-    expect(links.map(({ trunk, branch }) => [trunk, branch])).toEqual([
-      ['M250.5 40.5L250.5 70.5L150.5 70.5', 'M150.5 70.5L150.5 100.5'],
-      ['M250.5 40.5L250.5 70.5L350.5 70.5', 'M350.5 70.5L350.5 100.5'],
+    const ends = (key: string): string =>
+      pointsAlong(paths.get(key)!, 1)
+        .map(({ x, y }) => `${Math.floor(x)},${Math.floor(y)}`)
+        .join(' ');
+    expect(['workstation', 'backend/lb/cp-1', 'backend/lb/cp-2', 'worker/worker-1', 'peer/cp-1/cp-2'].map(ends)).toEqual([
+      '100,20 200,20',
+      '235,40 150,100',
+      '265,40 350,100',
+      '250,40 250,300',
+      '200,130 300,130',
     ]);
   });
 
   test('of Raft run from the leader, past those between', () => {
     const members = ['cp-1', 'cp-2', 'cp-3'];
     const boxes = new Map([...input.boxes, ['etcd/cp-3', box(500, 110)] as const]);
-    const led = (leader: string): string[] =>
-      linkPaths({ ...input, boxes, path: { ...path, members }, leader }).flatMap(({ key, isLed }) => (isLed ? [key] : []));
-    expect(led('cp-1')).toEqual(['peer/cp-1/cp-2', 'peer/cp-1/cp-3']);
-    expect(led('cp-2')).toEqual(['peer/cp-1/cp-2', 'peer/cp-2/cp-3']);
+    const peers = (leader: string): string[] =>
+      linkPaths({ ...input, boxes, path: { ...path, members }, leader }).flatMap(({ key, kind, sender }) =>
+        kind === 'raft' ? `${key} from ${sender}` : [],
+      );
+    expect(peers('cp-3')).toEqual(['peer/cp-1/cp-2 from cp-1', 'peer/cp-1/cp-3 from cp-3', 'peer/cp-2/cp-3 from cp-3']);
+    expect(peers('cp-2')).toEqual(['peer/cp-1/cp-2 from cp-2', 'peer/cp-2/cp-3 from cp-2']);
+  });
+
+  test.each([
+    ['no cut', [], []],
+    ['an isolated member', ['cp-1 cp-2', 'cp-1 cp-3'], []],
+    ['a healthy link that crosses a break', ['cp-1 cp-2'], ['peer/cp-1/cp-3']],
+    ['a cut that skips a member', ['cp-1 cp-3'], ['peer/cp-1/cp-3']],
+  ])('of Raft get a line only where the band would mislead: %s', (_, cuts: string[], lines) => {
+    const members = ['cp-1', 'cp-2', 'cp-3'];
+    const boxes = new Map([...input.boxes, ['etcd/cp-3', box(500, 110)] as const]);
+    const faultOf = (a: string, b: string) => (cuts.includes(`${a} ${b}`) ? { label: 'cut', isCut: true } : undefined);
+    const links = linkPaths({ ...input, boxes, path: { ...path, members }, faultOf });
+    expect(links.filter(({ kind, isInBand }) => kind === 'raft' && !isInBand).map(({ key }) => key)).toEqual(lines);
   });
 
   test('lead from every API server to every host of etcd, where it has its own', () => {
@@ -99,11 +113,6 @@ describe('the links of the map', () => {
     expect(linkPaths(input).map(({ sender }) => sender)).toEqual(['ws', 'lb', 'lb', 'worker-1', 'cp-2']);
   });
 
-  test('of Raft still lead to a machine without power, which shows no member', () => {
-    const boxes = new Map([...input.boxes].filter(([name]) => name !== 'etcd/cp-1'));
-    expect(linkPaths({ ...input, boxes }).at(-1)).toEqual(linkPaths(input).at(-1));
-  });
-
   test('are left out until both ends have been measured', () => {
     expect(linkPaths({ ...input, boxes: new Map([['/endpoint', box(0, 0)]]) })).toEqual([]);
   });
@@ -119,7 +128,8 @@ describe('the links of a cluster that the learner built', () => {
     const cards = rows.flatMap((row, line) =>
       row.machines.map(({ name }, at) => [name, box(400 + 200 * at - 100 * (row.machines.length - 1), 100 + 100 * line)] as const),
     );
-    const boxes = new Map([['workstation', box(0, 0)], ...(own.kind === 'direct' ? [] : [['/endpoint', box(400, 0)] as const]), ...cards]);
+    const hub: [string, Box] = own.kind === 'direct' ? ['/junction', { x: 449, y: 20, width: 2, height: 1 }] : ['/endpoint', box(400, 0)];
+    const boxes = new Map([['workstation', box(0, 0)], hub, ...cards]);
     const links = linkPaths({
       ...input,
       boxes,
@@ -162,7 +172,10 @@ describe('the links of a cluster that the learner built', () => {
     for (const { key, path: line, b } of links) {
       const points = pointsAlong(line, 200);
       const end = key === 'workstation' && boxes.has('/endpoint') ? '/endpoint' : b;
-      expect(isWithin(points.at(-1)!, boxes.get(end)!, 1), key).toBe(true);
+      // An API server that uses a whole external cluster has its lines end at the band around the hosts.
+      const isToBand = layout === 'externalEtcd' && key.startsWith('store/cp-1/');
+      const goal = isToBand ? grown(union(['etcd-1', 'etcd-3'].map((name) => boxes.get(name)!)), input.bandPx) : boxes.get(end)!;
+      expect(isWithin(points.at(-1)!, goal, 1), key).toBe(true);
       expect(
         [...boxes].filter(([, card]) => points.some((point) => isWithin(point, card, -1))),
         key,
@@ -175,10 +188,12 @@ describe('the links of a cluster that the learner built', () => {
     expect([joined('pair'), joined('failedOver'), joined('direct')]).toEqual(['lb-1', 'lb-2', 'cp-1']);
   });
 
-  test('give API servers with different etcd members different lanes', () => {
-    const stores = drawn('externalEtcd').links.filter(({ key }) => key.startsWith('store/'));
-    const ends = stores.filter(({ b }) => b === 'etcd-1').map(({ path: line }) => pointsAlong(line, 1)[1]!.x);
-    expect(stores).toHaveLength(4);
-    expect(new Set(ends).size).toBe(2);
+  test('lead to the band from an API server that uses every member, and to the host from one that uses a single member', () => {
+    const { links, boxes } = drawn('externalEtcd');
+    const endOf = (key: string) => pointsAlong(links.find((link) => link.key === key)!.path, 1)[1]!;
+    const host = boxes.get('etcd-1')!;
+    expect(endOf('store/cp-1/etcd-1')).toEqual(endOf('store/cp-1/etcd-2'));
+    expect(Math.floor(endOf('store/cp-1/etcd-1').y)).toBe(host.y - input.bandPx);
+    expect(endOf('store/cp-2/etcd-1')).toEqual({ x: host.x + 50.5, y: host.y + 0.5 });
   });
 });

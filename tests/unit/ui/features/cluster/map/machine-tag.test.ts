@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { MachineInfo, LabFault } from '#lab';
-import { machineTag } from '../../../../../../src/ui/features/cluster/map/machine-tag.ts';
+import { balancerTag, etcdHostTag, machineTag } from '../../../../../../src/ui/features/cluster/map/machine-tag.ts';
+import { apiPath } from '../../../../../../src/ui/model/api-path.ts';
 import { machine as machineOf } from '../../../model/cluster-fixtures.ts';
+import { LAYOUTS } from '../../../model/path-fixtures.ts';
 
 test.each([
   ['coredns', '10.0.0.41'],
@@ -30,5 +32,36 @@ test.each<[string, { conditions?: object[]; spec?: object; faults?: LabFault[]; 
 ])('the tag names the most urgent fact: %s', (text, { conditions = [READY], spec = {}, faults = [], apart = [], more }) => {
   const node = { metadata: { name: 'a' }, spec, status: { conditions } } as never;
   const tag = machineTag(machineOf('a', 'worker', [], more), node, faults, apart, false);
+  expect(tag.label + (tag.more ?? '')).toBe(text);
+});
+
+test.each([
+  ['pair', 'lb-1', [], 'holds the IP · 10.0.0.101', 'holder'],
+  ['pair', 'lb-2', [], 'standby · 10.0.0.102', 'remark'],
+  ['pair', 'lb-1', ['lb-1'], 'isolated', 'fault'],
+  ['single', 'lb-1', [], 'in use · 10.0.0.101', 'holder'],
+  ['direct', 'lb-1', [], 'not in use · 10.0.0.101', 'remark'],
+  ['stopped', 'lb-1', [], 'dead end: forwards nothing', 'fault'],
+  ['failedOver', 'lb-1', [], 'off', 'state'],
+] as const)(
+  'a load balancer’s tag is its part in the path, unless its machine has a fault: %s, %s %j',
+  (layout, name, apart, text, tone) => {
+    const machines = LAYOUTS[layout];
+    const tag = balancerTag(
+      machines.find((each) => each.name === name)!,
+      apiPath(machines),
+      [],
+      apart,
+    );
+    expect([tag.label + (tag.more ?? ''), tag.tone]).toEqual([text, tone]);
+  },
+);
+
+test.each([
+  ['not a node · 10.0.0.1', [], true],
+  ['not a node', [], false],
+  ['disk full', [FULL], true],
+])('an etcd host is tagged %s', (text, faults, hasAddress) => {
+  const tag = etcdHostTag(machineTag(machineOf('a', 'etcd'), undefined, faults, [], false), hasAddress);
   expect(tag.label + (tag.more ?? '')).toBe(text);
 });

@@ -1,4 +1,4 @@
-/** The card for pods without a node goes where it covers no machine, note or line. */
+/** The card for pods without a node goes where it covers no machine or note. */
 import { expect, test } from 'vitest';
 import { pendingPlace } from '../../../../../../src/ui/features/cluster/map/pending-place.ts';
 
@@ -7,9 +7,10 @@ const placeOn = (cards: Record<string, ReturnType<typeof card>>, widthPx: number
   pendingPlace({ boxes: new Map(Object.entries(cards)), row: ['cp'], widthPx, hasNotes });
 
 test('it goes left of the control plane, unless the notes are there', () => {
-  expect(placeOn({ cp: card(280, 100) }, 900)).toEqual({ x: 26, y: 170, width: 236 });
-  expect(placeOn({ cp: card(280, 100) }, 900, true)).toMatchObject({ x: 656.5, width: 225.5 });
-  expect(placeOn({ cp: card(280, 100), worker: card(480, 350) }, 900, true)).toMatchObject({ x: 638, width: 182.5 });
+  expect(placeOn({ cp: card(280, 100) }, 900)).toEqual({ x: 26, y: 100, width: 236 });
+  expect(placeOn({ cp: card(280, 100) }, 900, true)).toEqual({ x: 638, y: 100, width: 236 });
+  expect(placeOn({ cp: card(280, 100) }, 806, true)).toEqual({ x: 638, y: 100, width: 150 });
+  expect(placeOn({ cp: card(280, 100) }, 805, true)).toBeUndefined();
 });
 
 test('it has no place on a narrow map, or before the machines are measured', () => {

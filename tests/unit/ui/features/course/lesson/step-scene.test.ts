@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hidesVisitors, stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
+import { hidesVisitors, needsTerminal, stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
 import { fence, read } from '../../../../lessons/engine/file/fixtures.ts';
 
 test('visitors are hidden before their first step, and where a step says so', () => {
@@ -21,4 +21,20 @@ test.each([
   ['a step that chooses', fence('scene', 'show: node\nlarge: terminal'), 'node', 'terminal'],
 ])('%s gets its scene and its large pane', (_, body, show, large) => {
   expect(stepScene(read(`## A\n\n${body}`), 0)).toEqual({ show, large });
+});
+
+test.each([
+  ['only text', 'Read.', false],
+  ['only a scene', fence('scene', 'show: etcd'), false],
+  ['commands beside a scene', fence('scene', 'show: etcd') + fence('sh', 'ls'), true],
+  ['output to read', fence('scene', 'show: output'), true],
+  ['a large terminal', fence('scene', 'show: node\nlarge: terminal'), true],
+  ['a solution to type', fence('checks', 'a: { says: A, when: "true" }') + fence('solution', '- ls'), true],
+])('whether a step with %s opens the terminal', (_, body, isNeeded) => {
+  expect(needsTerminal(read(`## A\n\n${body}`), 0)).toBe(isNeeded);
+});
+
+test('the commands of the introduction open the terminal only in the first step', () => {
+  const lesson = read(`Try this.${fence('sh', 'ls')}## A\n\nRead.\n\n## B\n\nRead.`);
+  expect([0, 1, 2].map((at) => needsTerminal(lesson, at))).toEqual([true, false, false]);
 });
