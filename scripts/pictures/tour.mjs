@@ -16,11 +16,18 @@ const goTo = (page, name) => page.getByRole('button', { name, exact: true }).fir
 const openPanel = (page, name) => page.getByRole('tab', { name }).click();
 const untilVisitors = (page, verdict) => page.locator('[data-lane=visits]').getByText(verdict).waitFor();
 
-/** The card of an earlier failover stays for a while, and would cover a part of the picture. */
-const untilFailoverIsGone = (page) => page.getByRole('region', { name: 'Failover', exact: true }).waitFor({ state: 'detached' });
+const nextStep = (page) => page.locator('[data-does=next-beat]').click();
+
+async function powerOffLeader(page) {
+  await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
+  await page.getByRole('button', { name: 'Every message' }).waitFor();
+}
 
 async function powerOn(page) {
-  await page.getByRole('button', { name: /^Power on control-plane/ }).click();
+  await page
+    .locator('.map')
+    .getByRole('button', { name: /^Power on control-plane/ })
+    .click();
   await page
     .locator('aside')
     .getByText(/is back\. \S+ stays the leader/)
@@ -54,15 +61,15 @@ export const tour = [
     name: 'failover',
     async go(page) {
       await openPanel(page, 'Details');
-      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
-      for (const told of ['is elected leader for term', 'The load balancer sends requests to 2 of 3'])
-        await page.getByRole('log', { name: 'Failover timeline' }).getByText(told).waitFor();
-      await page
-        .getByText(/last heard|last known/)
-        .first()
-        .waitFor({ state: 'hidden' });
+      await powerOffLeader(page);
+      for (let step = 1; step < 3; step++) await nextStep(page);
+      await page.locator('[data-beat-arrows]').getByText('Vote granted').waitFor();
     },
-    after: powerOn,
+    async after(page) {
+      await page.keyboard.press('End');
+      await nextStep(page);
+      await powerOn(page);
+    },
   },
   {
     name: 'dashboard',
@@ -92,7 +99,6 @@ export const tour = [
     async go(page) {
       await goTo(page, 'Map');
       await openPanel(page, 'Faults');
-      await untilFailoverIsGone(page);
       await page.getByRole('checkbox', { name: 'control-plane-1' }).check();
       await page.getByRole('button', { name: 'Create partition' }).click();
       await page.locator('header').getByText('Running with 1 fault').first().waitFor();
@@ -105,7 +111,6 @@ export const tour = [
       await page.setViewportSize({ width: 360, height: 740 });
       await page.getByRole('button', { name: 'Close the panel' }).click();
       await page.locator('.machine').first().waitFor();
-      await untilFailoverIsGone(page);
     },
   },
   {
@@ -144,15 +149,23 @@ export const tour = [
         await lab.time.step(ms);
         await lab.time.setRate(1);
       }, CALM_MS);
-      await openPanel(page, 'Details');
+      await page.getByRole('button', { name: 'More terminal options' }).click();
+      await page.getByRole('menuitem', { name: 'Hide' }).click();
     },
     async recorded(page) {
       await page.waitForTimeout(READING_MS);
-      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
-      await page.getByRole('log', { name: 'Failover timeline' }).getByText('The load balancer sends requests to 2 of 3').waitFor();
+      const leader = await page.locator('.map .etcd.acts').getAttribute('data-machine');
+      await goTo(page, `Power off ${leader}`);
+      await goTo(page, 'Replay the election');
+      await page.getByRole('button', { name: 'Every message' }).waitFor();
+      for (let step = 1; step <= 4; step++) {
+        await page.waitForTimeout(2 * READING_MS);
+        await (step < 4 ? nextStep(page) : goTo(page, 'Exit replay'));
+      }
       await page.waitForTimeout(READING_MS);
-      await powerOn(page);
-      await page.evaluate(() => lab.machines.powerOff('worker-2'));
+      await goTo(page, `Power on ${leader}`);
+      await page.locator('.map .balancer').getByText('3 of 3 ready').waitFor();
+      await goTo(page, 'Power off worker-2');
       await untilVisitors(page, 'Partly failing');
       await page.waitForTimeout(READING_MS);
       await page.evaluate((rate) => lab.time.setRate(rate), FORWARD_RATE);

@@ -7,7 +7,8 @@ export const clusterScene: Catalogue['clusterScene'] = {
     neutral: 'Der Cluster',
     starting: 'Der Cluster startet',
     resuming: 'Der Cluster wird geladen',
-    hidden: (machines) => (machines.length === 1 ? `(${machines[0]} ist ausgeblendet)` : `(${machines.length} Worker-Nodes sind ausgeblendet)`),
+    hidden: (machines) =>
+      machines.length === 1 ? `(${machines[0]} ist ausgeblendet)` : `(${machines.length} Worker-Nodes sind ausgeblendet)`,
     notStarted: 'Der Cluster konnte nicht starten',
     missing: {
       everything: 'Auf diesen Maschinen kannst du einen Cluster bauen',

@@ -44,7 +44,11 @@ export const compare: Catalogue['compare'] = {
     morePods: (count) => `und ${count} weitere`,
     end: 'Vergleich beenden',
   },
-  picture: { label: 'Die Control Plane des Clusters', leader: (machine) => `${machine} ist der etcd-Leader`, noLeader: 'etcd hat keinen Leader' },
+  picture: {
+    label: 'Die Control Plane des Clusters',
+    leader: (machine) => `${machine} ist der etcd-Leader`,
+    noLeader: 'etcd hat keinen Leader',
+  },
   verdicts: {
     starts: 'Startet …',
     works: 'kubectl funktioniert.',

@@ -18,7 +18,8 @@ export const election: Catalogue['election'] = {
   noWinner: 'Kein Member bekommt die Mehrheit der Stimmen, also hat etcd keinen Leader.',
   asksFirst: (member) => `Auf **${member}** läuft der zufällige Election-Timeout zuerst ab, also kandidiert es und bittet um Stimmen.`,
   asks: (member) => `**${member}** kandidiert und bittet um Stimmen.`,
-  wins: (member, votes, voters) => `**${member}** hat mit der eigenen ${votes} von ${voters} Stimmen und wird mit dieser Mehrheit der neue Leader.`,
+  wins: (member, votes, voters) =>
+    `**${member}** hat mit der eigenen ${votes} von ${voters} Stimmen und wird mit dieser Mehrheit der neue Leader.`,
   writes: (leader, quorum, voters) =>
     `**${leader}** verteilt den nächsten Schreibvorgang, der committed ist, sobald ihn die Mehrheit gespeichert hat: ${quorum} von ${voters} Membern.`,
   appends: (leader, quorum, voters) =>

@@ -19,7 +19,13 @@ export const german: typeof english = {
   noResults: 'Prüfe die Schreibweise oder versuche ein kürzeres Wort.',
   unknown: 'Diese Seite gibt es im Handbuch nicht. Du siehst stattdessen die erste.',
   made: 'Dieses Handbuch hat ein Sprachmodell geschrieben. Es beschreibt Kubernetes 1.35.',
-  labels: { write: '1. Schreiben', replicate: '2. Replizieren', acknowledge: '3. Bestätigen', commit: '4. Committen', respond: '5. Antworten' },
+  labels: {
+    write: '1. Schreiben',
+    replicate: '2. Replizieren',
+    acknowledge: '3. Bestätigen',
+    commit: 'Leader: 4. Committen',
+    respond: '5. Antworten',
+  },
   figures: {
     components:
       'kubectl und ein Worker-Node verbinden sich mit dem API-Server auf einem Control-Plane-Node. Dort laufen auch der Scheduler, die Controller-Manager und etcd. Auf beiden Nodes laufen Kubelet, containerd und kube-proxy.',

@@ -20,6 +20,7 @@ export const help: Catalogue['help'] = {
     enter: { key: 'Enter', does: 'Öffnet die Details des Elements' },
     escape: { key: 'Escape', does: 'Hebt die Auswahl auf' },
     zoom: { key: '+, −, 0', does: 'Karte vergrößern, verkleinern, einpassen' },
+    letter: { key: 'Ein Buchstabe', does: 'Beginnt einen Befehl im Terminal, außer im Screenreader-Modus' },
     tab: { key: 'Tab im Terminal', does: 'Vervollständigt den Befehl. Mit Umschalt+Tab oder F6 verlässt du das Terminal' },
     copy: { key: 'Strg+C im Terminal', does: 'Kopiert die Auswahl oder bricht den Befehl ab, wenn nichts markiert ist' },
     paste: { key: 'Strg+V im Terminal', does: 'Fügt ein. Im Normal- und Visual-Modus von vim markiert es stattdessen einen Block' },

@@ -45,7 +45,11 @@ export const english = {
     morePods: (count: number) => `and ${count} more`,
     end: 'End comparison',
   },
-  picture: { label: 'The cluster’s control plane', leader: (machine: string) => `${machine} is the etcd leader`, noLeader: 'etcd has no leader' },
+  picture: {
+    label: 'The cluster’s control plane',
+    leader: (machine: string) => `${machine} is the etcd leader`,
+    noLeader: 'etcd has no leader',
+  },
   verdicts: {
     starts: 'Starting…',
     works: 'kubectl works.',

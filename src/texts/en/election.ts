@@ -18,7 +18,8 @@ export const english = {
   handover: (leader: string, target: string) => `The leader, **${leader}**, tells **${target}** to start an election right away.`,
   split: 'No candidate gets a majority in this round, so the members wait and try again.',
   noWinner: 'No member gets a majority of the votes, so etcd has no leader.',
-  asksFirst: (member: string) => `The random election timeout runs out first on **${member}**, so it becomes a candidate and asks for votes.`,
+  asksFirst: (member: string) =>
+    `The random election timeout runs out first on **${member}**, so it becomes a candidate and asks for votes.`,
   asks: (member: string) => `**${member}** becomes a candidate and asks for votes.`,
   wins: (member: string, votes: number, voters: number) =>
     `**${member}** has ${votes} of ${voters} votes, counting its own, and that majority makes it the new leader.`,

@@ -20,6 +20,7 @@ export const english = {
     enter: { key: 'Enter', does: 'Opens the item’s details' },
     escape: { key: 'Escape', does: 'Clears the selection' },
     zoom: { key: '+, −, 0', does: 'Zoom in, zoom out, fit the map' },
+    letter: { key: 'A letter', does: 'Starts a command in the terminal, except in screen reader mode' },
     tab: { key: 'Tab in the terminal', does: 'Completes the command. To leave the terminal, press Shift+Tab or F6' },
     copy: { key: 'Ctrl+C in the terminal', does: 'Copies the selection, or interrupts the command if nothing is selected' },
     paste: { key: 'Ctrl+V in the terminal', does: 'Pastes. In vim’s normal and visual modes, it selects a block instead' },

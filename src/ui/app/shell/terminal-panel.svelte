@@ -45,7 +45,14 @@
   const onToggle = (): void => (isShut ? unfold() : resizeTerminal(views, BAR_PX, pagePx()));
 </script>
 
-<section class="terminal flex-column" class:one-line={isDock && isShut && !showsPanel} aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
+<section
+  class="terminal flex-column"
+  class:one-line={isDock && isShut && !showsPanel}
+  aria-label={texts.title}
+  data-pane
+  bind:this={panel}
+  bind:clientHeight={heightPx}
+>
   {#if !isFullHeight}<Grip {panel} {heightPx} />{/if}
   <DockBar {isDock} {isFullHeight} {showsPanel} {isShut} {onToggle} />
   {#if showsPanel}

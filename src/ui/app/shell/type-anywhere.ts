@@ -8,6 +8,8 @@ const OWN_KEYS = 'input,textarea,select,dialog,[contenteditable],[popover],[role
 export function typeIntoTerminal(event: KeyboardEvent, { terminals }: Views): void {
   const { key = '', target, ctrlKey, altKey, metaKey, defaultPrevented, isComposing } = event;
   if (ctrlKey || altKey || metaKey || defaultPrevented || isComposing || !terminals.front) return;
+  // A screen reader uses letters to move around the page.
+  if (terminals.isScreenReaderMode) return;
   if (!(target instanceof Element) || target.closest(OWN_KEYS)) return;
   // The focus may take a moment to arrive. Until then, every key that is part of a line follows the first.
   const isPartOfLine = terminals.isKeyboardWanted && (key.length === 1 || key === 'Enter');

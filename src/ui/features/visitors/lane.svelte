@@ -79,9 +79,7 @@
   }
   /* An empty, dotted outline, so that it differs from every result without color. */
   .unmeasured {
-    box-sizing: border-box;
-    border: 1px dotted var(--ink-soft);
-    background-color: var(--panel);
+    background-color: var(--sunk);
     color: var(--ink-soft);
   }
   .ok {

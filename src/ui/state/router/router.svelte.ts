@@ -4,7 +4,17 @@ import type { Learning } from '../learning.svelte.ts';
 import { SIDE_PANELS, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
 import { hashOf } from './hash.ts';
-import { FIRST_ROUTE, playsOnMap, type Front, type MainPlace, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
+import {
+  FIRST_ROUTE,
+  playsOnMap,
+  type Front,
+  type MainPlace,
+  type ReplayChoice,
+  type Route,
+  type Scene,
+  type Selection,
+  type Stage,
+} from './route.ts';
 import { GUIDES_TOPIC, isAboutLab, OPEN_GUIDE_TOPIC } from './topics.ts';
 import { hasCourseContent } from '../offered.ts';
 

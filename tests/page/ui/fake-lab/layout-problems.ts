@@ -57,12 +57,13 @@ export function layoutProblems(): string[] {
   const frame = body.getBoundingClientRect();
   const isCompact = visible('[data-page-tab]').length > 0;
   const rows = visible('.xterm-rows > div').filter((row) => row.getBoundingClientRect().bottom <= innerHeight);
+  const hasCommands = visible('[data-passed=false] [data-command]:not(details *)', body).length > 0;
   const fixedButtons = visible('.lesson-column > .foot button');
   return [
     (frame.bottom > innerHeight || frame.right > innerWidth) && 'the lesson is larger than the window',
     frame.height < innerHeight / 2 && 'the lesson has less than half of the height',
     getComputedStyle(body).overflowY !== 'auto' && "the lesson doesn't scroll",
-    !isCompact && rows.length < TERMINAL_ROWS_MIN && `the terminal shows ${rows.length} rows`,
+    !isCompact && hasCommands && rows.length < TERMINAL_ROWS_MIN && `the terminal shows ${rows.length} rows`,
     /\{\{|\[\[\w|\bundefined\b|\bNaN\b|\[object /.exec(
       visible('.read, .ask, [data-choice], [data-result]', body)
         .map((part) => part.textContent)

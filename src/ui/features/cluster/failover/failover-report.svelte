@@ -16,13 +16,13 @@
 </script>
 
 <div class="top wrapping-row">
-<p class="head flex-wrap" aria-hidden="true">
-  {#if isOver}<b><Icon name="Check" /> {texts.heads.over}</b>{:else}
-    <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
-    <span class="clock fine-print">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
-  {/if}
-</p>
-{#if !isOver}<FailoverRemedies {story} {withoutPower} />{/if}
+  <p class="head flex-wrap" aria-hidden="true">
+    {#if isOver}<b><Icon name="Check" /> {texts.heads.over}</b>{:else}
+      <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
+      <span class="clock fine-print">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
+    {/if}
+  </p>
+  {#if !isOver}<FailoverRemedies {story} {withoutPower} />{/if}
 </div>
 <FailoverSteps {story} />
 

@@ -44,7 +44,9 @@ export class Arrangement {
     this.parts = $derived(drawnParts(spotlight.parts, pointedAt, drawing.cluster.machines, drawing.cluster.spec?.topology));
     const allRows = $derived(mapRows(this.machines, this.path));
     this.rows = $derived(allRows.filter((row) => row.role !== 'worker' || row.machines.some((each) => hasPartOn(this.parts, each))));
-    this.hidden = $derived.by(steady(() => allRows.flatMap((row) => (this.rows.includes(row) ? [] : row.machines.map(({ name }) => name)))));
+    this.hidden = $derived.by(
+      steady(() => allRows.flatMap((row) => (this.rows.includes(row) ? [] : row.machines.map(({ name }) => name)))),
+    );
     this.groups = $derived(chosenGroups(allGroups(), (pod) => this.parts.has(podItem(pod)), spotlight.shows('suffixes')));
     const countLines = $derived(createLineCounter(this.groups));
     this.needs = $derived(rowNeeds(this.rows, this.parts, countLines, drawing.cluster.versions.labels !== undefined));

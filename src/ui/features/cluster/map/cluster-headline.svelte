@@ -39,4 +39,9 @@
   );
 </script>
 
-<SceneHeadline {now} {diagnosis} remark={hidden.length > 0 ? clusterSceneTexts().headline.hidden(hidden) : undefined} neutral={clusterSceneTexts().headline.neutral} />
+<SceneHeadline
+  {now}
+  {diagnosis}
+  remark={hidden.length > 0 ? clusterSceneTexts().headline.hidden(hidden) : undefined}
+  neutral={clusterSceneTexts().headline.neutral}
+/>

@@ -34,7 +34,17 @@
     isThumbnail?: boolean;
   }
 
-  const { cluster, label, parts, details = [], spots = [], arrows = [], heightPx, tilePx = TILE_PX.twoLines, isThumbnail = false }: Props = $props();
+  const {
+    cluster,
+    label,
+    parts,
+    details = [],
+    spots = [],
+    arrows = [],
+    heightPx,
+    tilePx = TILE_PX.twoLines,
+    isThumbnail = false,
+  }: Props = $props();
   const described = {
     get machines() {
       return cluster.machines;

@@ -124,11 +124,11 @@ export const WIDE_CARD_PX = 204;
 /** From this width on, a card has two tiles side by side. */
 const PAIRED_PX = 176;
 const TWO_AGENTS_PX = 140;
-const CARD_PX = { thumbnail: 44, least: 92, besideMargin: 104, usual: 240, most: 380 };
+const CARD_PX = { thumbnail: 53, least: 92, besideMargin: 104, usual: 240, most: 380 };
 /** The width that the workstation and the load balancer need, side by side. */
 const CLIENTS_PX = 560;
 /** A narrow card shows a fault on its edge. It always leaves this much room there, so that nothing moves when one starts. */
-export const FAULT_TAG_PX = 5;
+export const FAULT_TAG_PX = 6;
 export const VERSION_PX = 44;
 
 const sharePx = (inner: number, machines: number, gapPx: number): number => Math.floor((inner - gapPx * (machines - 1)) / machines);
@@ -313,7 +313,7 @@ export function layoutFor(size: Size, rows: readonly RowNeeds[], extras: Extras 
     return layout;
   }
   // An empty line below the map isn't worth scrolling for.
-  return { ...layoutAt(size, rows, extras, PLAINEST, TILE_PX.least), footPx: size.hasFoot ? LEGEND_PX : 0 };
+  return { ...layoutAt(size, rows, extras, PLAINEST, TILE_PX.least), footPx: size.hasFoot ? footPxOf(size, PLAINEST) : 0 };
 }
 
 /** The layout with tiles of a given height, for a picture whose own height follows from it. */

@@ -1,6 +1,6 @@
 /** Computes SVG paths between measured boxes for the path to the API servers, and for the links to and between etcd's members. */
 import { holdersOf, type ApiPath, type Entry } from '../../../model/api-path.ts';
-import { across, alongRow, between, bottom, middleX, pathOf, reversed, union, type Box, type Shape } from './link-shapes.ts';
+import { across, alongRow, between, bottom, middleX, pathOf, reversed, right, union, type Box, type Shape } from './link-shapes.ts';
 
 /** A link of the map from machine `a` to machine `b`. */
 export interface LinkPath extends Pick<Shape, 'at' | 'roomPx'> {
@@ -140,7 +140,12 @@ class Router {
       const toBand = usesAll ? this.#route(band, card) : undefined;
       for (const store of stores.filter((name) => controlPlanes.includes(name) || etcdHosts.includes(name))) {
         const isShared = toBand && etcdHosts.includes(store) && !faultOf(plane, store);
-        this.#add(`store/${plane}/${store}`, plane, store, isShared ? reversed(toBand) : this.#route(card, boxes.get(store), ALONG_PX.below));
+        this.#add(
+          `store/${plane}/${store}`,
+          plane,
+          store,
+          isShared ? reversed(toBand) : this.#route(card, boxes.get(store), ALONG_PX.below),
+        );
       }
     }
   }
@@ -151,6 +156,13 @@ class Router {
     const drawn = path.members.flatMap((name) => (boxes.has(`etcd/${name}`) ? { name, tile: boxes.get(`etcd/${name}`)! } : []));
     drawn.forEach(({ name, tile }, first) => {
       const later = drawn.slice(first + 1).filter((other) => Math.abs(other.tile.y - tile.y) < tile.height && other.tile.x > tile.x);
+      // The band can't show a fault between the lines of a wrapped row, so each end gets a stub with a mark.
+      const far = drawn.filter((other) => Math.abs(other.tile.y - tile.y) >= tile.height && faultOf(name, other.name));
+      const stub = { x: right(tile) - STUB_PX, y: bottom(tile) + STUB_PX / 2 };
+      for (const other of far) {
+        const shape = { points: [{ x: stub.x, y: bottom(tile) }, stub], at: stub, roomPx: 0 };
+        this.#add(`peer/${name}/${other.name}`, name, other.name, shape, { kind: 'raft' });
+      }
       let isBroken = false;
       later.forEach((other, skipped) => {
         const fault = faultOf(name, other.name);
@@ -194,7 +206,20 @@ class Router {
     const { at, roomPx = Infinity } = shape;
     const state = { isDead: !isUp(a) || !isUp(b), fault: fault?.label ?? '', isCut: fault?.isCut ?? false, isFailing: false };
     const sender = key.startsWith('worker/') ? b : a;
-    this.links.push({ key, a, b, sender, kind: 'request', isInBand: false, use: 'plain', path: pathOf(shape), at, roomPx, ...state, ...given });
+    this.links.push({
+      key,
+      a,
+      b,
+      sender,
+      kind: 'request',
+      isInBand: false,
+      use: 'plain',
+      path: pathOf(shape),
+      at,
+      roomPx,
+      ...state,
+      ...given,
+    });
   }
 }
 
@@ -214,3 +239,4 @@ export function linkPaths(input: LinkInput): LinkPath[] {
   router.addPeers();
   return router.links;
 }
+const STUB_PX = 10;

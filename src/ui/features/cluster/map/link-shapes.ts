@@ -79,8 +79,10 @@ export function between(hub: Box, card: Box, cards: readonly Box[]): Shape {
   const start = { x: fanX(hub, card), y: isDown ? bottom(hub) : hub.y };
   const end = { x: middleX(card), y: isDown ? card.y : bottom(card) };
   const level = cards.filter((each) => each.y >= Math.min(start.y, end.y) && bottom(each) <= Math.max(start.y, end.y));
-  const isInTheWay = (each: Box): boolean => each.x < Math.max(start.x, end.x) + CLEAR_PX && right(each) > Math.min(start.x, end.x) - CLEAR_PX;
-  if (!level.some(isInTheWay)) return { points: [start, end], at: { x: end.x, y: end.y + Math.max(-10, Math.min(10, (start.y - end.y) / 2)) } };
+  const isInTheWay = (each: Box): boolean =>
+    each.x < Math.max(start.x, end.x) + CLEAR_PX && right(each) > Math.min(start.x, end.x) - CLEAR_PX;
+  if (!level.some(isInTheWay))
+    return { points: [start, end], at: { x: end.x, y: end.y + Math.max(-10, Math.min(10, (start.y - end.y) / 2)) } };
   const passed = grown(union(level), CLEAR_PX);
   const [firstY, lastY] = isDown ? [passed.y, bottom(passed)] : [bottom(passed), passed.y];
   const edgeX = right(passed) + 2;

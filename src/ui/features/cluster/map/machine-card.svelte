@@ -13,7 +13,16 @@
   import { LOOPS } from './drawn-parts.ts';
   import EtcdCard from './etcd-card.svelte';
   import FrontPart from './front-part.svelte';
-  import { cardInnerPx, cardPaddingPx, FAULT_TAG_PX, foldsAgents, tileGroup, WIDE_CARD_PX, type MapLayout, type RowLayout } from './layout.ts';
+  import {
+    cardInnerPx,
+    cardPaddingPx,
+    FAULT_TAG_PX,
+    foldsAgents,
+    tileGroup,
+    WIDE_CARD_PX,
+    type MapLayout,
+    type RowLayout,
+  } from './layout.ts';
   import MachineHead from './machine-head.svelte';
   import { balancerTag, etcdHostTag, machineTag } from './machine-tag.ts';
   import NodeAgents from './node-agents.svelte';
@@ -123,7 +132,9 @@
   {#if machine.state === 'stuck' && drawing.live}
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
-    {#if allNames.length === 0 && !isThumbnail}<p class="blank soft">{width < WIDE_CARD_PX ? machine.address : mapTexts().blank.card}</p>{/if}
+    {#if allNames.length === 0 && !isThumbnail}<p class="blank soft">
+        {width < WIDE_CARD_PX ? machine.address : mapTexts().blank.card}
+      </p>{/if}
     {#if fronts.length > 0}{@render tiles(fronts)}{/if}
     {#if hasServer || loops.length > 0}
       <div class="plane flex-column" class:to-etcd={isWiredToEtcd}>

@@ -6,7 +6,7 @@
   import type { ItemSpot } from '../../../model/spots.ts';
   import { isSame } from '../../../state/router/route.ts';
   import { getDrawing } from './drawing.ts';
-  import { cardInnerPx, WIDE_CARD_PX } from './layout.ts';
+  import { cardInnerPx, cardPaddingPx, WIDE_CARD_PX } from './layout.ts';
   import { isUrgent, type MachineTag } from './machine-tag.ts';
   import PowerButton from './power-button.svelte';
   import { mayUsePower, POWER_PX } from './power.ts';
@@ -26,8 +26,6 @@
 
   const { machine, tag, widthPx, spot, isAbove }: Props = $props();
   const BETWEEN_PX = 6;
-  /** On a card that is narrower, a finger would hit the power button by mistake. A tap on the machine offers it instead. */
-  const LEAST_POWERED_PX = 112;
   const { live, spotlight } = getDrawing();
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
   const isSelected = $derived(isSame(live?.router.selection, selection));
@@ -35,8 +33,9 @@
   const { stem } = $derived(parseNumberedName(machine.name));
   const namePx = $derived(widthPx < WIDE_CARD_PX ? 12 : 13.5);
   const besideNamePx = $derived(cardInnerPx(widthPx) - 2 - textWidth(machine.name, namePx, 600));
-  const hasPower = $derived(mayUsePower(live) && widthPx >= LEAST_POWERED_PX && besideNamePx >= POWER_PX);
-  const roomPx = $derived(besideNamePx - BETWEEN_PX - (hasPower ? POWER_PX : 0));
+  /** If the name leaves no room for the power button, the button goes on the card's corner. */
+  const powerPx = $derived(mayUsePower(live) && besideNamePx >= POWER_PX ? POWER_PX : 0);
+  const roomPx = $derived(besideNamePx - BETWEEN_PX - powerPx);
   const whole = $derived(tag.label + (tag.more ?? ''));
   const isWanted = $derived(tag.tone !== 'plain' || spotlight.shows('addresses') || isSelected);
   const widthOf = (text: string): number => textWidth(text, 12, 600) + (tag.mark ? MARK_PX : 0);
@@ -44,20 +43,26 @@
   const isOnEdge = $derived(fitting === undefined && isUrgent(tag));
 </script>
 
-<div class="head flex-row">
-  <button type="button" tabindex="-1" class="title" aria-pressed={isSelected} title={whole} onclick={() => live?.router.select(selection)}>
-    <b style:font-size="{namePx}px"><span class="truncated">{stem}</span>{machine.name.slice(stem.length)}</b>
-    <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
-    <SpotNote {spot} keepsState={tag.tone !== 'plain'}>
-      {#if fitting !== undefined}<span class="tag {tag.tone}"><Icon name={tag.mark} />{fitting}</span>
-      {:else if tag.tone !== 'plain'}
-        {#if !isOnEdge && roomPx >= MARK_PX - BETWEEN_PX}<Icon name={tag.mark} />{/if}<span class="visually-hidden">{tag.label}</span>
-      {/if}
-    </SpotNote>
-    <SpotBadge {spot} />
-  </button>
-  {#if hasPower}<PowerButton {machine} />{/if}
-</div>
+<button
+  type="button"
+  tabindex="-1"
+  class="title"
+  style:margin-right="{powerPx}px"
+  aria-pressed={isSelected}
+  title={whole}
+  onclick={() => live?.router.select(selection)}
+>
+  <b style:font-size="{namePx}px"><span class="truncated">{stem}</span>{machine.name.slice(stem.length)}</b>
+  <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
+  <SpotNote {spot} keepsState={tag.tone !== 'plain'}>
+    {#if fitting !== undefined}<span class="tag {tag.tone}"><Icon name={tag.mark} />{fitting}</span>
+    {:else if tag.tone !== 'plain'}
+      {#if !isOnEdge && roomPx >= MARK_PX - BETWEEN_PX}<Icon name={tag.mark} />{/if}<span class="visually-hidden">{tag.label}</span>
+    {/if}
+  </SpotNote>
+  <SpotBadge {spot} />
+</button>
+{#if mayUsePower(live)}<div class:on-corner={powerPx === 0} style:right="{cardPaddingPx(widthPx)}px"><PowerButton {machine} /></div>{/if}
 {#if isOnEdge}
   <p class="urgent tag {tag.tone}" class:above={isAbove} aria-hidden="true">
     {#if widthOf(tag.label) <= widthPx - 12}<Icon name={tag.mark} />{/if}<span class="truncated">{tag.label}</span>
@@ -65,18 +70,24 @@
 {/if}
 
 <style>
-  .head {
-    flex: none;
-    gap: var(--s1);
-    height: var(--card-head);
+  div {
+    position: absolute;
+    top: var(--gap);
+  }
+  .on-corner {
+    --card-head: 18px;
+    z-index: 1;
+    top: -13px;
+    border-radius: 12px;
+    box-shadow: 0 0 0 1px var(--line);
   }
   .title {
-    flex: 1;
+    flex: none;
     display: flex;
     align-items: center;
     justify-content: space-between;
     min-width: 0;
-    height: 100%;
+    height: var(--card-head);
     padding-left: 2px;
     border-radius: 5px;
     text-align: left;

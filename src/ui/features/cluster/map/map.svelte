@@ -81,7 +81,14 @@
     {#if lab.traffic?.isGraphShown && !spotlight.replayed}<TrafficHost available={[widthPx, heightPx - othersPx - LEGEND_PX]} />
     {:else if widthPx > 0}
       <!-- If the line below needs more than its share, the drawing keeps its height and scrolls. -->
-      <Sheet {arrangement} {layout} {boxes} {widthPx} heightPx={size.height - layout.footPx} aside={layout.footPx === 0 ? message : undefined}>
+      <Sheet
+        {arrangement}
+        {layout}
+        {boxes}
+        {widthPx}
+        heightPx={size.height - layout.footPx}
+        aside={layout.footPx === 0 ? message : undefined}
+      >
         {#if rows.length === 0}<p class="hint soft">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>{/if}
         {#if hasVisitors}<VisitorsRow {boxes} {widthPx} />{/if}
         {#if isBlank && rows[0] && !learning.session}
@@ -93,7 +100,14 @@
           </p>
         {/if}
         {#if pendingGroups.length > 0}
-          <PendingCard onShown={(isShown) => (hasPendingCard = isShown)} groups={pendingGroups} {rows} {boxes} {widthPx} hasNotes={layout.marginPx > 0} />
+          <PendingCard
+            onShown={(isShown) => (hasPendingCard = isShown)}
+            groups={pendingGroups}
+            {rows}
+            {boxes}
+            {widthPx}
+            hasNotes={layout.marginPx > 0}
+          />
         {/if}
         <TrafficHost {boxes} />
         {#if spotlight.replayed}

@@ -20,8 +20,15 @@
   }
 </script>
 
-<button type="button" tabindex="-1" class:off={isOff(machine)} data-does="power" aria-label={label} title={label} aria-disabled={!isPossible} onclick={press}
-  ><Icon name="Power" /></button
+<button
+  type="button"
+  tabindex="-1"
+  class:off={isOff(machine)}
+  data-does="power"
+  aria-label={label}
+  title={label}
+  aria-disabled={!isPossible}
+  onclick={press}><Icon name="Power" /></button
 >
 
 <style>

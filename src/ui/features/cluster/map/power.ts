@@ -7,8 +7,9 @@ import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 /** The width of a power button, with the gap before it. */
 export const POWER_PX = 28;
 
-/** Faults are allowed wherever the map has its menus: not in a still picture, on a read-only page or in the past. */
-export const mayUsePower = (live: Views | undefined): boolean => live !== undefined && !live.parameters.readonly && !live.lab.isPast;
+/** Faults are allowed wherever the map has its menus: not in a still picture, on a read-only page or in the past. A question takes all clicks. */
+export const mayUsePower = (live: Views | undefined): boolean =>
+  live !== undefined && !live.parameters.readonly && !live.lab.isPast && !live.spotlight.question;
 
 export const powerLabel = (machine: string, isOn: boolean): string => mapTexts().power[isOn ? 'on' : 'off'](machine);
 

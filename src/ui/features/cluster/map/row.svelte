@@ -37,9 +37,15 @@
 >
   <!-- A caption could give away the answer to a prediction. -->
   {#if hasMargin && !(live && awaitsPrediction(live.learning))}
-    <p class="caption" aria-hidden="true"><b>{texts.rows[role]}</b>{#if purpose}<span class="soft">{purpose}</span>{/if}</p>
+    <p class="caption" aria-hidden="true">
+      <b>{texts.rows[role]}</b>{#if purpose}<span class="soft">{purpose}</span>{/if}
+    </p>
   {/if}
-  <div class="cards" style:gap="{rowLayout.gapPx}px" style:width="{rowLayout.columns * (rowLayout.widthPx + rowLayout.gapPx) - rowLayout.gapPx}px">
+  <div
+    class="cards"
+    style:gap="{rowLayout.gapPx}px"
+    style:width="{rowLayout.columns * (rowLayout.widthPx + rowLayout.gapPx) - rowLayout.gapPx}px"
+  >
     {#each machines as machine (machine.name)}
       <MachineCard {machine} {role} {arrangement} {boxes} {layout} {rowLayout} wraps={machines.length > rowLayout.columns} />
     {/each}

@@ -22,7 +22,9 @@
 </script>
 
 <h2 class="scene-headline" class:diagnosis title={withoutMarkup(text)}>
-  <span class="breakable"><Marked {text} />{#if remark}<small class="fine-print">{` ${remark}`}</small>{/if}</span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
+  <span class="breakable"
+    ><Marked {text} />{#if remark}<small class="fine-print">{` ${remark}`}</small>{/if}</span
+  >{#if diagnosis}<WhyLink {diagnosis} />{/if}
 </h2>
 
 <style>

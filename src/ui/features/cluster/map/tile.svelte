@@ -40,7 +40,24 @@
     children?: Snippet | undefined;
   }
 
-  const { item, selection, kind, tone, names, states, spoken, mark, usual, isQuiet = false, widthPx, heightPx, endPx = 0, children, class: classes, ...rest }: Props = $props();
+  const {
+    item,
+    selection,
+    kind,
+    tone,
+    names,
+    states,
+    spoken,
+    mark,
+    usual,
+    isQuiet = false,
+    widthPx,
+    heightPx,
+    endPx = 0,
+    children,
+    class: classes,
+    ...rest
+  }: Props = $props();
   const BADGE_PX = 26;
   const drawing = getDrawing();
   const router = drawing.live?.router;
@@ -73,6 +90,7 @@
   tabindex="-1"
   class={['tile', item.isMachine ? 'machine-tile' : 'part-tile', tone, classes]}
   class:two-lines={hasTwoLines}
+  style:line-height={heightPx < 36 ? '14px' : '16px'}
   class:tight={fit.sparePx < BADGE_PX}
   class:hatched={tone === 'frozen'}
   style:width="{widthPx}px"
@@ -112,7 +130,6 @@
     flex: none;
     display: block;
     padding: 0;
-    line-height: 15px;
     text-align: left;
   }
   /* Containment keeps a countdown from reflowing the page. */
@@ -158,7 +175,7 @@
   .two-lines .state {
     flex: none;
     justify-content: flex-start;
-    height: 15px;
+    height: 1lh;
     text-align: left;
   }
   .two-lines .empty {

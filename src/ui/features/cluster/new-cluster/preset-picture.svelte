@@ -21,7 +21,7 @@
 
 <style>
   .picture {
-    width: 172px;
+    width: 184px;
     min-height: 120px;
   }
 </style>

@@ -44,14 +44,33 @@ function openingOf(election: Election, story: Pick<FailoverStory, 'lost' | 'loss
   if (handover) {
     const actor = senderOf(handover);
     const arrows = arrowsOf([handover], texts.arrows.handover, election);
-    return [{ id: 'handover', text: texts.handover(actor, receiverOf(handover)), actor, arrows, term: termOf(handover), roles: { [actor]: 'leader' } }];
+    return [
+      {
+        id: 'handover',
+        text: texts.handover(actor, receiverOf(handover)),
+        actor,
+        arrows,
+        term: termOf(handover),
+        roles: { [actor]: 'leader' },
+      },
+    ];
   }
   if (!heartbeat) return [];
   const actor = senderOf(heartbeat);
   const loss = story?.lost.machine === actor && story.lost.term === termOf(heartbeat) ? story.loss : 'others';
   const followers = distinct(election.heartbeats.map(receiverOf));
   const arrows = followers.map((name) => ({ from: memberOf(actor), to: memberOf(name), label: texts.arrows.noHeartbeat, hasFailed: true }));
-  return [{ id: 'silence', text: texts.silence[loss](actor), actor, arrows, term: termOf(heartbeat), roles: {}, notes: allAs(followers, texts.notes.waits) }];
+  return [
+    {
+      id: 'silence',
+      text: texts.silence[loss](actor),
+      actor,
+      arrows,
+      term: termOf(heartbeat),
+      roles: {},
+      notes: allAs(followers, texts.notes.waits),
+    },
+  ];
 }
 
 /** The requests of the last round that nobody won. A pre-vote doesn't start a term. */
@@ -84,7 +103,9 @@ function victoryOf(election: Election, win: Span, memberCount: number): Draft[] 
   const wasFirst = heartbeats.length > 0 && senderOf(campaigns[0]!) === actor && campaigns.every((span) => termOf(span) === term);
   const requests = own.filter((span) => isSent(span, 'vote') && senderOf(span) === actor);
   const index = firstWrite ? count(firstWrite, 'raft.index') : count(win, 'raft.index') + 1;
-  const stored = replies.filter((span) => isSent(span, 'appendReply') && span.attributes['raft.success'] === true && count(span, 'raft.index') >= index);
+  const stored = replies.filter(
+    (span) => isSent(span, 'appendReply') && span.attributes['raft.success'] === true && count(span, 'raft.index') >= index,
+  );
   const storing = distinct(stored.map(senderOf));
   const appends = own.filter((span) => isSent(span, 'append') && delivered.has(span.spanId) && storing.includes(receiverOf(span)));
   const asks: Draft = {
@@ -98,7 +119,13 @@ function victoryOf(election: Election, win: Span, memberCount: number): Draft[] 
   };
   const led = { actor, term, roles: { [actor]: 'leader' } } as const;
   const notes = { ...allAs(deciding.map(senderOf), texts.notes.voted), [actor]: texts.notes.won(quorum, voters) };
-  const wins: Draft = { ...led, id: 'wins', text: texts.wins(actor, quorum, voters), arrows: arrowsOf(deciding, texts.arrows.granted, election), notes };
+  const wins: Draft = {
+    ...led,
+    id: 'wins',
+    text: texts.wins(actor, quorum, voters),
+    arrows: arrowsOf(deciding, texts.arrows.granted, election),
+    notes,
+  };
   if (storing.length + 1 < quorum) return [asks, wins];
   const writes: Draft = {
     ...led,
@@ -126,8 +153,11 @@ export function electionBeats(election: Election, story: Pick<FailoverStory, 'lo
 
   const speakers = distinct([...events.map(senderOf), ...heartbeats.map(receiverOf)]);
   const oldLeader = heartbeats[0] && senderOf(heartbeats[0]);
-  const lost = oldLeader !== undefined && (!win || senderOf(win) !== oldLeader) ? [oldLeader] : [];
+  const silent = oldLeader !== undefined && (!win || senderOf(win) !== oldLeader) ? [oldLeader] : [];
   return drafts.map(({ actor, notes: ownNotes, roles, ...rest }) => {
+    // An old leader that comes back and answers in the new term is a follower.
+    const answers = (name: string): boolean => events.some((span) => senderOf(span) === name && termOf(span) === rest.term);
+    const lost = silent.filter((name) => !win || rest.term < termOf(win) || !answers(name));
     const notes = { ...allAs(lost, texts.notes.lost), ...ownNotes };
     return {
       ...rest,

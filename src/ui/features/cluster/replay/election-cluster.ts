@@ -20,7 +20,11 @@ export function withRoles(machines: DrawnCluster['machines'], roles: ElectionBea
 }
 
 /** `then` has the machines and faults from when the leader was lost, if the page saw that. */
-export function clusterAt({ roles, term }: ElectionBeat, now: DrawnCluster, then: Pick<DrawnCluster, 'machines' | 'faults'> = now): DrawnCluster {
+export function clusterAt(
+  { roles, term }: ElectionBeat,
+  now: DrawnCluster,
+  then: Pick<DrawnCluster, 'machines' | 'faults'> = now,
+): DrawnCluster {
   const { spec, nowMs, versions, pods, nodes, leases } = now;
   return { spec, nowMs, versions, pods, nodes, leases, machines: withRoles(then.machines, roles, term), faults: then.faults };
 }

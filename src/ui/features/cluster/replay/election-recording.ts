@@ -29,7 +29,12 @@ const MESSAGE_NAMES: Readonly<Record<string, string>> = {
 };
 const ROLE_AFTER_LOSS = { power: 'off', process: 'stopped', links: 'cutOff', others: 'leader' } as const;
 
-const RAFT_ROLES: Partial<Record<Role, MemberRole>> = { leader: 'leader', follower: 'follower', candidate: 'candidate', preCandidate: 'pre-candidate' };
+const RAFT_ROLES: Partial<Record<Role, MemberRole>> = {
+  leader: 'leader',
+  follower: 'follower',
+  candidate: 'candidate',
+  preCandidate: 'pre-candidate',
+};
 const TONES: Partial<Record<MemberRole, LaneState['tone']>> = { leader: 'leader', lost: 'down' };
 
 export interface ElectionContext {
@@ -187,5 +192,12 @@ export function electionRecording(election: Election, context: ElectionContext):
   const members = names.map((name) => ({ name })).sort(byNaturalName);
   const lanes = [...(client ? [{ id: CLIENT_LANE, name: client.part }] : []), ...members.map(({ name }) => ({ id: name, name: 'etcd' }))];
   const outcome = steps.findIndex(({ note }) => note?.text === texts.notes.leader);
-  return { title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen, wallMs, lanes, steps, lostTerm: heartbeats[0] && termOf(heartbeats[0]), ...(outcome >= 0 && { outcome }) };
+  return {
+    title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen,
+    wallMs,
+    lanes,
+    steps,
+    lostTerm: heartbeats[0] && termOf(heartbeats[0]),
+    ...(outcome >= 0 && { outcome }),
+  };
 }

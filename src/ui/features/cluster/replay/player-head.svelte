@@ -31,7 +31,9 @@
     <p class="truncated fine-print">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
   </div>
   {#if traceId}<Button onclick={() => router.openReplay({ of: 'beats', traceId })}>{beatTexts().player.mainSteps}</Button>{/if}
-  {#if router.replay?.of === 'election'}<Button onclick={() => router.openReplay({ of: 'election-steps' })}>{beatTexts().player.mainSteps}</Button>{/if}
+  {#if router.replay?.of === 'election'}<Button onclick={() => router.openReplay({ of: 'election-steps' })}
+      >{beatTexts().player.mainSteps}</Button
+    >{/if}
   <ToggleGroup
     label={texts.recordings}
     items={KINDS}

@@ -11,7 +11,13 @@
 </script>
 
 <figure data-figure={id}>
-  <ClusterPicture cluster={clusterOf(picture)} label={handbookTexts().figures[id]} details={hasSeats ? ['quorum'] : []} tilePx={36} {...drawn} />
+  <ClusterPicture
+    cluster={clusterOf(picture)}
+    label={handbookTexts().figures[id]}
+    details={hasSeats ? ['quorum'] : []}
+    tilePx={36}
+    {...drawn}
+  />
   <figcaption class="soft">{caption}</figcaption>
 </figure>
 

@@ -38,7 +38,10 @@ const topology = (name: 'stacked' | 'external') => (): Figure => ({
 });
 
 function raft(labels: Labels): Figure {
-  const described = describeCluster({ topology: 'external', controlPlanes: 1, etcdMembers: 3, workers: 0 }, { hasBalancer: false, leader: 1 });
+  const described = describeCluster(
+    { topology: 'external', controlPlanes: 1, etcdMembers: 3, workers: 0 },
+    { hasBalancer: false, leader: 1 },
+  );
   const [server, leader, follower] = ['control-plane/kube-apiserver', 'etcd-2/etcd', 'etcd-3/etcd'];
   return {
     picture: { ...described, machines: described.machines.filter(({ roles }) => !roles.includes('workstation')) },

@@ -55,7 +55,7 @@ describe('a first visit', () => {
 
     await step('sees row captions and at most 26 controls outside the map and its switcher, and can skip to Start', async () => {
       const { page } = visit;
-      await read(onMap('Stores every object'));
+      await read(onMap('Manage the cluster'));
       // The two replay buttons are there only because the recording has run commands.
       const controls = page.locator(
         ':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .switcher *, .skip, [data-does^=replay-]):visible',

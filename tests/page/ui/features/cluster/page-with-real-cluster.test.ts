@@ -135,6 +135,9 @@ describe('the page over a real cluster', () => {
     const before = await pods();
     await openTab(page, 'Details');
     await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
+    await page.getByRole('button', { name: 'Every message' }).waitFor();
+    await page.keyboard.press('End');
+    await page.getByRole('button', { name: 'What’s next' }).click();
     const told = page.getByRole('log', { name: 'Failover timeline' });
     await told.getByText(/^\S+ s control-plane-\d, the etcd leader in term \d+, has lost power\..* between 1 and 2\ss/).waitFor();
     await told.getByText(/is elected leader for term \d+, \d+\.\d\ss after the failure\. 2 of 3 members form a quorum/).waitFor();

@@ -91,7 +91,7 @@ describe('undo', () => {
       await powerOff('control-plane-1');
       await powerOff('control-plane-2');
       await status().toMatch(/no quorum/i);
-      await lookBackTo(tab.page, 'before: Power off: control-plane-1.');
+      await lookBackTo(tab.page, 'before “Power off: control-plane-1”.');
       await press('Go back to here', 'Undone: Power off: control-plane-1 and 1 more');
       await status().toMatch(/^Healthy/);
       await type('kubectl -n shop label cm stock quorum=back', /labeled \S+\$$/);

@@ -8,6 +8,7 @@ const CELL_PX = 4;
 const STUB_CELLS = { long: 5, short: 3 };
 /** What it costs to cross a cell, besides 1 for its length, and to turn. */
 export const COSTS = { text: 250, tile: 40, arrow: 30, nearText: 8, nearArrow: 3, card: 1, turn: 14, shortStub: 20 };
+const NARROW_GAP_PX = { least: 14, most: 32 };
 const STEPS: readonly Point[] = [
   [1, 0],
   [0, 1],
@@ -42,6 +43,18 @@ const between = ([x1, y1]: Point, [x2, y2]: Point): Box => ({
 const overlap = (a: Box, b: Box): boolean => a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
 const segmentsOf = (path: readonly Point[]): Box[] => path.slice(1).map((point, at) => between(path[at]!, point));
 
+/** The search needs more room than there is between the tiles of two narrow cards. */
+function straightAcross(from: Box, to: Box): Point[] | undefined {
+  const [startX, endX] = to.x > from.x ? [right(from), to.x] : [from.x, right(to)];
+  const gapPx = Math.max(to.x - right(from), from.x - right(to));
+  if (from.y !== to.y || gapPx < NARROW_GAP_PX.least || gapPx > NARROW_GAP_PX.most) return undefined;
+  const y = from.y + Math.min(from.height, to.height) / 2;
+  return [
+    [startX, y],
+    [endX, y],
+  ];
+}
+
 /** Returns a path that runs beside this one, on its right for a positive distance. */
 export function beside(path: readonly Point[], px: number): Point[] {
   const shifts = path.slice(1).map(([x, y], at): Point => [-Math.sign(y - path[at]![1]) * px, Math.sign(x - path[at]![0]) * px]);
@@ -74,19 +87,7 @@ export class Terrain {
 
   /** Returns the corners of the cheapest path, which later paths and labels then avoid. It's empty if the area has no room for one. */
   route(from: Box, to: Box): Point[] {
-    const starts = this.#portsOf(from);
-    const found = this.#search(starts, this.#portsOf(to));
-    if (!found) return [];
-    const points = [
-      starts.find(({ cell, way }) => cell * 4 + way === found.states[0])!.edge,
-      ...found.states.map((state) => this.#pointOf(state >> 2)),
-      found.end.edge,
-    ];
-    const corners = points.filter(([x, y], at) => {
-      const before = points[at - 1];
-      const after = points[at + 1];
-      return !before || !after || !((before[0] === x && after[0] === x) || (before[1] === y && after[1] === y));
-    });
+    const corners = straightAcross(from, to) ?? this.#cheapest(from, to);
     corners.slice(1).forEach((point, at) => {
       this.add(between(corners[at]!, point), COSTS.nearArrow, 2 * CELL_PX);
       this.add(between(corners[at]!, point), COSTS.arrow, CELL_PX);
@@ -129,6 +130,22 @@ export class Terrain {
     }
     if (best) this.add(best.box, COSTS.text);
     return best?.box;
+  }
+
+  #cheapest(from: Box, to: Box): Point[] {
+    const starts = this.#portsOf(from);
+    const found = this.#search(starts, this.#portsOf(to));
+    if (!found) return [];
+    const points = [
+      starts.find(({ cell, way }) => cell * 4 + way === found.states[0])!.edge,
+      ...found.states.map((state) => this.#pointOf(state >> 2)),
+      found.end.edge,
+    ];
+    return points.filter(([x, y], at) => {
+      const before = points[at - 1];
+      const after = points[at + 1];
+      return !before || !after || !((before[0] === x && after[0] === x) || (before[1] === y && after[1] === y));
+    });
   }
 
   #isFree(box: Box, covered: readonly Point[] | undefined): boolean {

@@ -74,7 +74,10 @@ export function surveyOf(sheet: Element, arrows: readonly BeatArrow[]): Survey {
     size: boxOf(origin),
     cards: boxesOf(sheet.querySelectorAll('article[data-machine]')),
     tiles: boxesOf(sheet.querySelectorAll(':is([data-thing], [data-component]):not(article)')),
-    texts: [...textRectsIn(sheet).map(boxOf), ...boxesOf(sheet.querySelectorAll('.kind-icon, .badge, .lucide:not([data-beat-arrows] *), .seats'))],
+    texts: [
+      ...textRectsIn(sheet).map(boxOf),
+      ...boxesOf(sheet.querySelectorAll('.kind-icon, .badge, .lucide:not([data-beat-arrows] *), .seats')),
+    ],
     stops: arrows.map(stopsOf),
   };
 }
@@ -114,7 +117,9 @@ export function drawArrows(survey: Survey, arrows: readonly BeatArrow[], textWid
     // Put each label where its arrow begins, and the same label only once.
     const near = path.length === 2 ? ([(start[0] + corner[0]) / 2, (start[1] + corner[1]) / 2] as const) : corner;
     const isFirst = label !== '' && arrows.findIndex((each) => each.label === label) === at;
-    const labelBox = isFirst ? terrain.placeLabel(path, Math.ceil(textWidth(label)) + LABEL.paddingPx, LABEL.heightPx, near, oppositeOf(arrow) < 0) : undefined;
+    const labelBox = isFirst
+      ? terrain.placeLabel(path, Math.ceil(textWidth(label)) + LABEL.paddingPx, LABEL.heightPx, near, oppositeOf(arrow) < 0)
+      : undefined;
     const lanes = oppositeOf(arrow) < 0 ? paths : paths.map((each) => beside(each, LANE_PX));
     return { paths: lanes, label, icon: iconOf(start, path.at(-1)!), labelBox, hasFailed };
   });

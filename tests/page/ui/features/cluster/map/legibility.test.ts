@@ -8,11 +8,8 @@ import { LAYOUTS } from '../../../../../unit/ui/model/path-fixtures.ts';
 import { serveFakeLab } from '../../../fake-lab/serve.ts';
 import { drawingFlaws } from './drawing-flaws.ts';
 
-const SIZES = [
-  { width: 1366, height: 650 },
-  { width: 1024, height: 768 },
-  { width: 360, height: 740 },
-];
+const LAPTOP = { width: 1366, height: 650 };
+const SIZES = [{ width: 360, height: 740 }, { width: 1024, height: 768 }, LAPTOP];
 const CLUSTERS = ['stacked', 'external'].flatMap((topology) =>
   [
     [1, 0],
@@ -43,7 +40,7 @@ afterAll(async () => {
 });
 
 async function open(query: string): Promise<void> {
-  await page.setViewportSize(SIZES[0]!);
+  await page.setViewportSize(LAPTOP);
   await page.goto(`${served.url}?${query}`);
   await page.locator('[data-link]').first().waitFor({ state: 'attached' });
 }
@@ -53,7 +50,6 @@ async function expectLegible(when: string): Promise<void> {
     await page.setViewportSize(size);
     expect.soft(await page.locator('.map .sheet').evaluate(drawingFlaws), `${when}, ${size.width} px`).toEqual([]);
   }
-  await page.setViewportSize(SIZES[0]!);
 }
 
 /** In the page: a machine of each role is off, one is frozen, a component has failed, one link is slow and a member is cut off. */
@@ -68,7 +64,11 @@ async function breakCluster(): Promise<void> {
   if (planes[1]) await lab.machines.kill(planes[1], 'kube-controller-manager');
   if (planes[2]) await lab.disk.fault(planes[2], 'full');
   const last = members.at(-1)!;
-  if (members.length > 1) await lab.network.partition([last], machines.flatMap(({ name }) => (name === last ? [] : name)));
+  if (members.length > 1)
+    await lab.network.partition(
+      [last],
+      machines.flatMap(({ name }) => (name === last ? [] : name)),
+    );
 }
 
 const terminalPx = (): Promise<number> => page.locator('section.terminal').evaluate((terminal) => terminal.clientHeight);

@@ -37,7 +37,7 @@ const storedPicture = (): Promise<string> =>
 async function expectPictureWith(pod: string): Promise<void> {
   const { page } = tab;
   await page.locator(`.map[aria-busy=true] [data-pod*="${pod}"]`).first().waitFor();
-  expect(await page.locator('.map').innerText()).toContain('Resuming');
+  expect(await page.locator('.map').innerText()).toContain('Loading');
   const things = await page.evaluateHandle(() => [...document.querySelectorAll('.map [data-thing]')]);
   const looks = () => things.evaluate((all) => all.map((thing) => [thing.isConnected, thing.className]));
   const before = await looks();

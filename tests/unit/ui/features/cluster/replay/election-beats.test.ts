@@ -98,3 +98,9 @@ test('five members need three votes, and only the deciding ones are drawn', () =
   expect([wins!.text, arrowsOf(wins!)]).toEqual([expect.stringContaining('has 3 of 5 votes'), ['c>b Vote granted', 'd>b Vote granted']]);
   expect(writes!.text).toContain('3 of 5 members');
 });
+
+test('an old leader that votes in the new term is a follower from then on', () => {
+  const vote = sent('voteReply a>b', 3, 1_502, { 'raft.granted': true });
+  const beats = beatsOf([...silence(), ...victory(), vote, received(vote)]);
+  expect(beats.map(({ roles }) => roles['a'])).toEqual(['lost', 'follower', 'follower', 'follower']);
+});
