@@ -74,6 +74,9 @@ export type ReplayChoice = RecordingChoice | BeatsChoice | ElectionChoice;
 export const playsOnMap = (replay: ReplayChoice | undefined): replay is BeatsChoice | ElectionChoice =>
   replay?.of === 'beats' || replay?.of === 'election-steps';
 
+/** The replay that a lesson's `replay` opens. An election plays on the map. */
+export const replayOf = (of: 'election' | 'request' | 'beats'): ReplayChoice => (of === 'election' ? { of: 'election-steps' } : { of });
+
 export function isSame(a: Selection | undefined, b: Selection): boolean {
   return a !== undefined && JSON.stringify(a) === JSON.stringify(b);
 }

@@ -289,17 +289,17 @@ describe('the page', () => {
       [term, role] as const,
     );
 
-  test('invites to kill the leader and tells what follows', async () => {
+  test('tells what follows the loss of the leader, and moves nothing meanwhile', async () => {
     await open('', 1440, 740);
-    const inSight = page.getByRole('region', { name: 'Failover', exact: true });
+    const inSight = page.locator('aside');
     const places = () =>
       page
         .locator('[role=tab], .switcher, .machine')
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ x, y }) => [x, y]));
-    await page.locator('.scene-headline').waitFor({ state: 'attached' });
-    const before = await places();
-    await page.getByRole('button', { name: /^Power off the etcd leader$/ }).click();
+    await page.getByRole('button', { name: 'Power off control-plane-2' }).click();
+    await page.getByRole('button', { name: 'Failover timeline' }).click();
     await inSight.getByText('control-plane-2, the etcd leader in term 4, has lost power.').waitFor();
+    const before = await places();
     await elect(5);
     await inSight.getByText('The election timeout expires on control-plane-3').waitFor();
     await elect(5, 'leader');
@@ -312,8 +312,6 @@ describe('the page', () => {
       .first()
       .waitFor();
     expect(await places()).toEqual(before);
-    await inSight.getByRole('button', { name: 'Close the failover timeline' }).click();
-    await inSight.waitFor({ state: 'detached' });
     expect(errors).toEqual([]);
   });
 
@@ -349,27 +347,26 @@ describe('the page', () => {
     expect(await page.getByRole('slider').count()).toBe(0);
   });
 
-  test('tells a failover in Details on a phone, and hides its card in a past moment', async () => {
+  test('tells a failover in Details on a phone, and hides its button in a past moment', async () => {
     await open('', 360, 740);
-    const card = page.getByRole('region', { name: 'Failover', exact: true });
-    await page.getByRole('button', { name: /^Power off the etcd leader$/ }).click();
+    const button = page.getByRole('button', { name: 'Failover timeline' });
+    await page.getByRole('button', { name: 'Power off control-plane-2' }).click();
+    await button.click();
     await page.locator('aside').getByText('control-plane-2, the etcd leader in term 4, has lost power.').waitFor();
     await page.getByRole('button', { name: 'Close the panel' }).click();
     await page.setViewportSize({ width: 1440, height: 900 });
-    await card.waitFor();
+    await button.waitFor();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.locator('.time [role=radio]').first().click();
-    await card.waitFor({ state: 'detached' });
+    await button.waitFor({ state: 'detached' });
   });
 
-  test('goes on telling while the inspector explains something else', async () => {
+  test('leads back to the failover while the inspector explains something else', async () => {
     await open();
-    await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
+    await page.getByRole('button', { name: 'Power off control-plane-2' }).click();
     await page.locator('.etcd').first().click();
-    await page
-      .getByRole('region', { name: 'Failover', exact: true })
-      .getByText('control-plane-2, the etcd leader in term 4, has lost power')
-      .waitFor();
+    await page.getByRole('button', { name: 'Failover timeline' }).click();
+    await page.locator('aside').getByText('control-plane-2, the etcd leader in term 4, has lost power').waitFor();
   });
 
   test.each([

@@ -18,7 +18,7 @@ export interface DrawnParts {
 }
 
 /** Whether a machine only hosts etcd. Its kubelet runs etcd as a static pod, but doesn't register a Node. */
-export const isEtcdHost = ({ roles }: MachineInfo): boolean =>
+const isEtcdHost = ({ roles }: MachineInfo): boolean =>
   roles.includes('etcd') && !roles.includes('control-plane') && !roles.includes('worker');
 
 /** `pointedAt` lists the targets of a focus, a question or a replay. Without `parts`, everything is drawn. */

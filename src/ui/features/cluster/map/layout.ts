@@ -129,7 +129,7 @@ const CARD_PX = { thumbnail: 53, least: 92, besideMargin: 104, usual: 240, most:
 const CLIENTS_PX = 560;
 /** A narrow card shows a fault on its edge. It always leaves this much room there, so that nothing moves when one starts. */
 export const FAULT_TAG_PX = 6;
-export const VERSION_PX = 44;
+const VERSION_PX = 44;
 
 const sharePx = (inner: number, machines: number, gapPx: number): number => Math.floor((inner - gapPx * (machines - 1)) / machines);
 const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Math.max(1, Math.floor((inner + gapPx) / (leastPx + gapPx)));

@@ -34,7 +34,7 @@
       </div>
       <ol class="plain-list" aria-label={replayTexts().player.messages}>
         {#each diagram.indexes as index (index)}
-          <li><MessageRow steps={recording.steps} {index} {diagram} {playback} {textWidth} /></li>
+          <li><MessageRow steps={recording.steps} {index} {diagram} {playback} measure={textWidth} /></li>
         {/each}
       </ol>
     </div>

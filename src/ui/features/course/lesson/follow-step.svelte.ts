@@ -8,7 +8,8 @@ import { isView } from '../../../state/named-panels.ts';
 import { steady } from '../../../state/updates/steady.ts';
 import { followDrill } from './follow-drill.svelte.ts';
 import { stepPicture } from './step-picture.ts';
-import { hidesVisitors, needsTerminal, replayOf, showsVisitors, stepScene } from './step-scene.ts';
+import { replayOf } from '../../../state/router/route.ts';
+import { hidesVisitors, needsTerminal, showsVisitors, stepScene } from './step-scene.ts';
 import { stepSpots } from './step-spots.ts';
 
 /**

@@ -1,7 +1,6 @@
 /** Resolves a step's scene and layout, with defaults for what its file doesn't set. */
 import { allSteps, commandsIn, stepAt, visitedAt, type Lesson, type Step } from '#lessons';
 import type { LargeRegion } from '../../../state/layout.svelte.ts';
-import type { ReplayChoice } from '../../../state/router/route.ts';
 
 type Shown = Exclude<NonNullable<Step['scene']>['show'], 'output'>;
 
@@ -36,6 +35,3 @@ export function needsTerminal(lesson: Lesson, at: number): boolean {
   const hasCommands = commandsIn([...(at === 0 ? lesson.introduction : []), ...step.text]).length > 0;
   return hasCommands || expectsCommands || stepScene(lesson, at).large === 'terminal';
 }
-
-/** The replay that a step's `replay` opens. An election plays on the map. */
-export const replayOf = (of: 'election' | 'request' | 'beats'): ReplayChoice => (of === 'election' ? { of: 'election-steps' } : { of });

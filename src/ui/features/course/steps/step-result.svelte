@@ -3,7 +3,7 @@
   import type { Step } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import { getViews } from '../../../state/context.ts';
-  import { replayOf } from '../lesson/step-scene.ts';
+  import { replayOf } from '../../../state/router/route.ts';
   import Lazy from '../../../components/lazy.svelte';
   import Blocks from './blocks.svelte';
   import { getLesson } from './lesson-view.svelte.ts';

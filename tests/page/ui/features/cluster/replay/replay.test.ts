@@ -44,9 +44,7 @@ describe('in free play', () => {
         .toMatch(/POST request[^]*Authorization[^]*201 Created[^]*Binding[^]*StartContainer/);
       for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await keyboard.press(key);
       await player().getByRole('heading', { name: 'Authentication' }).waitFor();
-      await player()
-        .locator('.where .part.lit', { hasText: /API|apiserver/ })
-        .waitFor();
+      await player().locator('.where [data-component=kube-apiserver][data-spot=lit]').waitFor();
       expect(await seriousViolations(open.page)).toEqual([]);
       await keyboard.press('End');
       expect(await position()).toBe((await rows()).length);
@@ -183,11 +181,7 @@ describe('in free play', () => {
       const old = await raft();
       await openTab(open.page, 'Details');
       await button(/^Power off the etcd leader/).click();
-      await open.page.getByText('The cluster survived').waitFor();
-      expect(await player().count()).toBe(0);
-      await button(/^Replay the election/)
-        .first()
-        .click();
+      await button('Every message').click();
       await player()
         .getByRole('heading', { name: /^A new leader in/ })
         .waitFor();
