@@ -10,19 +10,19 @@ export const english = {
   whatNext: 'What’s next',
   /** Keyed by how the leader was lost. */
   silence: {
-    power: (leader: string) => `The leader, **${leader}**, has lost power, so its heartbeats stop.`,
-    links: (leader: string) => `The leader, **${leader}**, is cut off, so its heartbeats stop arriving.`,
+    power: (leader: string) => `The etcd leader, **${leader}**, has lost power, so its heartbeats stop.`,
+    links: (leader: string) => `The etcd leader, **${leader}**, is cut off, so its heartbeats stop arriving.`,
     process: (leader: string) => `The leader, etcd on **${leader}**, has stopped running, so its heartbeats stop.`,
-    others: (leader: string) => `The heartbeats from the leader, **${leader}**, stop arriving.`,
+    others: (leader: string) => `The heartbeats from the etcd leader, **${leader}**, stop arriving.`,
   },
-  handover: (leader: string, target: string) => `The leader, **${leader}**, tells **${target}** to start an election right away.`,
+  handover: (leader: string, target: string) => `The etcd leader, **${leader}**, tells **${target}** to start an election right away.`,
   split: 'No candidate gets a majority in this round, so the members wait and try again.',
   noWinner: 'No member gets a majority of the votes, so etcd has no leader.',
   asksFirst: (member: string) =>
-    `The random election timeout runs out first on **${member}**, so it becomes a candidate and asks for votes.`,
+    `Each follower waits a random time, and **${member}** is done first, so it becomes a candidate and asks for votes.`,
   asks: (member: string) => `**${member}** becomes a candidate and asks for votes.`,
   wins: (member: string, votes: number, voters: number) =>
-    `**${member}** has ${votes} of ${voters} votes, counting its own, and that majority makes it the new leader.`,
+    `**${member}** has ${votes} of ${voters} votes, counting its own, and that majority makes it the new etcd leader.`,
   writes: (leader: string, quorum: number, voters: number) =>
     `**${leader}** sends out the next write, which is committed once a majority has stored it: ${quorum} of ${voters} members.`,
   appends: (leader: string, quorum: number, voters: number) =>
@@ -34,7 +34,7 @@ export const english = {
     granted: 'Vote granted',
     append: 'Store this',
     stored: 'Stored',
-    lost: 'Doesn’t arrive',
+    lost: (member: string) => `Doesn’t reach ${member}`,
   },
   notes: {
     lost: 'was the leader',

@@ -167,6 +167,7 @@ describe('the page', () => {
   test('stops, steps and says in the terminal that time is paused', async () => {
     await open();
     await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByRole('button', { name: 'Show', exact: true }).click();
     await page.getByText('Time is paused. The shell responds when you resume.').waitFor();
     const before = await page.locator('.time time').textContent();
     await page.getByRole('button', { name: 'Step 1 s' }).click();
@@ -196,7 +197,7 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Isolate machine' }).click();
     await expect.poll(status).toContain('Running with 1 fault · control-plane-1 is isolated');
     expect(await title.textContent()).toContain('isolated');
-    expect(await page.locator('svg path.cut').count()).toBe(3);
+    expect([await page.locator('svg path.cut').count(), await page.locator('[data-band] [data-hole]').count()]).toEqual([1, 1]);
     await page.getByRole('button', { name: 'Restore network' }).click();
     await expect.poll(status).toMatch(/^Healthy ·/);
     await page.locator('aside').getByRole('button', { name: 'control-plane-2' }).click();
@@ -393,8 +394,8 @@ describe('the page', () => {
 
   test('lets one come nearer where not all fits, by buttons, keys and wheel', async () => {
     await open('?workers=20', 1280, 720);
-    const compact = page.locator('.machine.slim');
-    expect(await compact.count()).toBe(23);
+    const compact = page.locator('.machine.narrow');
+    expect(await compact.count()).toBe(20);
     await page.getByRole('button', { name: 'Zoom in' }).click();
     await expect.poll(() => compact.count()).toBe(0);
     await page.locator('.etcd').first().focus();
@@ -424,8 +425,9 @@ describe('the page', () => {
   test('keeps the terminal’s height when there is more than fits, and lets the reader change it', async () => {
     await open();
     const height = () => page.locator('section.terminal').evaluate((terminal) => terminal.clientHeight);
-    const before = await height();
     await page.locator('.xterm-helper-textarea').focus();
+    await expect.poll(height).toBeGreaterThan(150);
+    const before = await height();
     for (let line = 0; line < 20; line++) await page.keyboard.type(`line ${line}\n`);
     await page.locator('.xterm-rows').getByText('line 19').first().waitFor();
     expect(await height()).toBe(before);

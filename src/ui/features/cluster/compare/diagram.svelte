@@ -11,7 +11,7 @@
   const { shape, side }: { shape: ComparedShape; side: Side | undefined } = $props();
   const PARTS = ['kube-apiserver', 'etcd'];
   /** Both sides have the same height, whatever their topologies. */
-  const HEIGHT_PX = 262;
+  const HEIGHT_PX = 214;
   const cluster = $derived(side && side.view.machines.size > 0 ? side.view : clusterOf(describeCluster(shape)));
   const label = $derived.by(() => {
     const machines = [...cluster.machines.values()];

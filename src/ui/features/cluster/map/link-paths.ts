@@ -1,6 +1,6 @@
 /** Computes SVG paths between measured boxes for the path to the API servers, and for the links to and between etcd's members. */
 import { holdersOf, type ApiPath, type Entry } from '../../../model/api-path.ts';
-import { across, alongRow, between, bottom, middleX, pathOf, reversed, right, union, type Box, type Shape } from './link-shapes.ts';
+import { across, alongRow, between, bottom, middleX, overBus, pathOf, reversed, right, type Box, type Shape } from './link-shapes.ts';
 
 /** A link of the map from machine `a` to machine `b`. */
 export interface LinkPath extends Pick<Shape, 'at' | 'roomPx'> {
@@ -47,8 +47,6 @@ interface LinkInput {
 
 /** The distance between a row and a link that runs along it. */
 const ALONG_PX = { above: -6, below: 4 };
-/** The width over which the links to an external cluster meet its band. */
-const BAND_ENTRY_PX = 160;
 
 const boxesOf = (boxes: ReadonlyMap<string, Box>, names: readonly string[]): Box[] => names.flatMap((name) => boxes.get(name) ?? []);
 const stateOf = ({ role }: Entry): Partial<LinkPath> => ({ use: role === 'holder' ? 'active' : 'spare' });
@@ -127,25 +125,27 @@ class Router {
     }
   }
 
-  /** Connects each API server to the etcd members on other machines that it uses. If it uses all of an external cluster, one line leads to the band. */
+  /**
+   * Connects each API server to the etcd members on other machines that it uses. If it uses all of an external cluster, its healthy links share a
+   * line, which reaches the hosts that are next to it.
+   */
   addStores(): void {
     const { boxes, path, controlPlanes, etcdHosts, bandPx, faultOf } = this.#input;
-    const hosts = boxesOf(boxes, etcdHosts);
-    const row = hosts.length > 1 ? union(hosts) : undefined;
-    const band = row && { x: middleX(row) - BAND_ENTRY_PX / 2, y: row.y - bandPx, width: BAND_ENTRY_PX, height: row.height };
     const members = etcdHosts.filter((name) => path.members.includes(name));
+    const planesEnd = Math.max(...boxesOf(boxes, controlPlanes).map(bottom));
+    const nearest = boxesOf(boxes, etcdHosts)[0];
     for (const [plane, stores] of Object.entries(path.stores)) {
       const card = boxes.get(plane);
       const usesAll = members.length > 1 && members.every((name) => stores.includes(name));
-      const toBand = usesAll ? this.#route(band, card) : undefined;
       for (const store of stores.filter((name) => controlPlanes.includes(name) || etcdHosts.includes(name))) {
-        const isShared = toBand && etcdHosts.includes(store) && !faultOf(plane, store);
-        this.#add(
-          `store/${plane}/${store}`,
-          plane,
-          store,
-          isShared ? reversed(toBand) : this.#route(card, boxes.get(store), ALONG_PX.below),
-        );
+        const host = boxes.get(store);
+        const isShared = usesAll && etcdHosts.includes(store) && !faultOf(plane, store);
+        let shape = this.#route(card, host, ALONG_PX.below);
+        if (isShared && card && host && nearest) {
+          const end = host.y === nearest.y ? host : nearest;
+          shape = bottom(card) === planesEnd ? overBus(card, end, (planesEnd + end.y - bandPx) / 2) : this.#route(card, end);
+        }
+        this.#add(`store/${plane}/${store}`, plane, store, shape);
       }
     }
   }

@@ -95,6 +95,13 @@ export function between(hub: Box, card: Box, cards: readonly Box[]): Shape {
   return { points: [start, ...corners, end], at: { x: end.x, y: lastY } };
 }
 
+/** Routes down to a box along the level `y`, which other links share. */
+export function overBus(from: Box, to: Box, y: number): Shape {
+  const start = { x: middleX(from), y: bottom(from) };
+  const end = { x: middleX(to), y: to.y };
+  return { points: [start, { x: start.x, y }, { x: end.x, y }, end], at: { x: end.x, y } };
+}
+
 /** Routes between two boxes of one row, along a line `offsetPx` below them, or above them if it's negative. */
 export function alongRow(from: Box, to: Box, offsetPx: number): Shape {
   const edgeOf = (box: Box): number => (offsetPx < 0 ? box.y : bottom(box));

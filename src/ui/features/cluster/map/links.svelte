@@ -51,8 +51,8 @@
   const labeledFaults = $derived(paths.filter((link) => link.fault !== '' && !isPartitioned(link)));
   /** The places where the learner's path ends too early. */
   const deadEnds = $derived(paths.filter(({ use, isFailing, fault }) => use !== 'plain' && isFailing && fault === ''));
-  /** The busy links, which are labeled with their message rate. Labels at the same position show the combined rate. */
-  const rates = $derived(live?.messages.dense ?? {});
+  /** The busy links, which are labeled with their message rate if Raft's details are shown. Labels at the same position show the combined rate. */
+  const rates = $derived(live && spotlight.shows('terms') ? live.messages.dense : {});
   const busy = $derived(paths.filter(({ key, fault, roomPx = Infinity }) => key in rates && fault === '' && roomPx >= 2 * LABEL_PX));
   const rateAt = ({ x, y }: Point): number => busy.reduce((sum, { key, at }) => sum + (at.x === x && at.y === y ? rates[key]! : 0), 0);
 

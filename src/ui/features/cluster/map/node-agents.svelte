@@ -163,6 +163,9 @@
   .agents.off button {
     color: var(--ink-soft);
   }
+  .agents.off [data-spot='quiet'] {
+    background: none;
+  }
   .agents:not(.off) :is(.failed, .frozen, .off) {
     background-color: var(--warn-soft);
     box-shadow: 0 0 0 1px var(--warn);

@@ -15,11 +15,11 @@
 <div class="cards" role="radiogroup" aria-label={words.choose}>
   {#each presets as preset (preset.id)}
     {@const { title, about } = words.presets[preset.id]}
-    <label class:chosen={preset === chosen}>
+    <label for="{name}-{preset.id}" class:chosen={preset === chosen}>
       <PresetPicture {preset} />
       <span class="text">
         <span class="title flex-row">
-          <input type="radio" {name} checked={preset === chosen} onchange={() => onChoose(preset)} />
+          <input type="radio" id="{name}-{preset.id}" {name} checked={preset === chosen} onchange={() => onChoose(preset)} />
           <b>{title}</b>
         </span>
         <span class="compact-text">{about}</span>

@@ -26,15 +26,13 @@ const allAs = <T>(names: readonly string[], value: T): Record<string, T> => Obje
 
 /** One arrow for each pair of members. */
 function arrowsOf(spans: readonly Span[], label: string, { delivered }: Election): BeatArrow[] {
-  const arrows = spans.map((span) => ({
-    from: memberOf(senderOf(span)),
-    to: memberOf(receiverOf(span)),
-    label,
-    hasFailed: !delivered.has(span.spanId),
-  }));
+  const arrows = spans.map((span) => {
+    const hasFailed = !delivered.has(span.spanId);
+    const ends = { from: memberOf(senderOf(span)), to: memberOf(receiverOf(span)) };
+    return { ...ends, label: hasFailed ? electionTexts().arrows.lost(receiverOf(span)) : label, hasFailed };
+  });
   const lastOfEach = [...new Map(arrows.map((arrow) => [`${arrow.from} ${arrow.to}`, arrow])).values()];
-  const ordered = lastOfEach.sort((a, b) => Number(a.hasFailed) - Number(b.hasFailed));
-  return ordered.map((arrow) => (arrow.hasFailed ? { ...arrow, label: electionTexts().arrows.lost } : arrow));
+  return lastOfEach.sort((a, b) => Number(a.hasFailed) - Number(b.hasFailed));
 }
 
 function openingOf(election: Election, story: Pick<FailoverStory, 'lost' | 'loss'> | undefined): Draft[] {

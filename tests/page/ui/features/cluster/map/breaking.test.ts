@@ -43,7 +43,7 @@ async function expectElection(old: string): Promise<void> {
   }
   // A split vote adds a step.
   expect(sentences.filter((sentence) => !sentence.includes('No candidate'))).toEqual([
-    expect.stringContaining(`The leader, ${old}, has lost power`),
+    expect.stringContaining(`The etcd leader, ${old}, has lost power`),
     expect.stringMatching(`${next}.* asks for votes`),
     expect.stringContaining(`${next} has 2 of 3 votes`),
     expect.stringContaining('2 of 3 members'),

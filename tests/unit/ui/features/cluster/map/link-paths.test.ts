@@ -99,6 +99,14 @@ describe('the links of the map', () => {
     expect(dead.map(({ key }) => key)).toEqual(['backend/lb/cp-2', 'peer/cp-1/cp-2']);
   });
 
+  test('mark a fault at both members if they are on different lines', () => {
+    const members = ['cp-1', 'cp-2', 'cp-3'];
+    const boxes = new Map([...input.boxes, ['etcd/cp-3', box(100, 400)] as const]);
+    const faultOf = (a: string, b: string) => ([a, b].toSorted().join() === 'cp-1,cp-3' ? { label: 'cut', isCut: true } : undefined);
+    const faulty = linkPaths({ ...input, boxes, path: { ...path, members }, faultOf }).filter(({ isCut }) => isCut);
+    expect(faulty.map(({ key }) => key)).toEqual(['peer/cp-1/cp-3', 'peer/cp-3/cp-1']);
+  });
+
   test('say what is wrong with them, also between followers that do not stand side by side', () => {
     const members = ['cp-1', 'cp-2', 'cp-3'];
     const boxes = new Map([...input.boxes, ['etcd/cp-3', box(500, 110)] as const]);
@@ -188,12 +196,12 @@ describe('the links of a cluster that the learner built', () => {
     expect([joined('pair'), joined('failedOver'), joined('direct')]).toEqual(['lb-1', 'lb-2', 'cp-1']);
   });
 
-  test('lead to the band from an API server that uses every member, and to the host from one that uses a single member', () => {
+  test('lead to each host that an API server uses', () => {
     const { links, boxes } = drawn('externalEtcd');
     const endOf = (key: string) => pointsAlong(links.find((link) => link.key === key)!.path, 1)[1]!;
     const host = boxes.get('etcd-1')!;
-    expect(endOf('store/cp-1/etcd-1')).toEqual(endOf('store/cp-1/etcd-2'));
-    expect(Math.floor(endOf('store/cp-1/etcd-1').y)).toBe(host.y - input.bandPx);
+    expect(endOf('store/cp-1/etcd-1')).toEqual(endOf('store/cp-2/etcd-1'));
+    expect(endOf('store/cp-1/etcd-2').x).toBe(boxes.get('etcd-2')!.x + 50.5);
     expect(endOf('store/cp-2/etcd-1')).toEqual({ x: host.x + 50.5, y: host.y + 0.5 });
   });
 });

@@ -9,14 +9,14 @@ const arrowsOf = ({ arrows }: ElectionBeat): string[] =>
 test('an ordinary election has four steps, from the silence to the first committed entry', () => {
   const beats = beatsOf([...silence(), ...victory()]);
   expect(beats.map(({ id, term, text }) => [id, term, text])).toEqual([
-    ['silence', 2, 'The leader, **a**, has lost power, so its heartbeats stop.'],
-    ['asks', 3, 'The random election timeout runs out first on **b**, so it becomes a candidate and asks for votes.'],
-    ['wins', 3, '**b** has 2 of 3 votes, counting its own, and that majority makes it the new leader.'],
+    ['silence', 2, 'The etcd leader, **a**, has lost power, so its heartbeats stop.'],
+    ['asks', 3, 'Each follower waits a random time, and **b** is done first, so it becomes a candidate and asks for votes.'],
+    ['wins', 3, '**b** has 2 of 3 votes, counting its own, and that majority makes it the new etcd leader.'],
     ['writes', 3, '**b** sends out its first log entry, which is committed once a majority has stored it: 2 of 3 members.'],
   ]);
   expect(beats.map(arrowsOf)).toEqual([
     ['a>b No heartbeat!', 'a>c No heartbeat!'],
-    ['b>c Vote for me', 'b>a Doesn’t arrive!'],
+    ['b>c Vote for me', 'b>a Doesn’t reach a!'],
     ['c>b Vote granted'],
     ['b>c Store this', 'c>b Stored'],
   ]);
@@ -36,10 +36,10 @@ test('an ordinary election has four steps, from the silence to the first committ
 });
 
 test.each([
-  ['a', 2, 'links', 'The leader, **a**, is cut off, so its heartbeats stop arriving.'],
+  ['a', 2, 'links', 'The etcd leader, **a**, is cut off, so its heartbeats stop arriving.'],
   ['a', 2, 'process', 'The leader, etcd on **a**, has stopped running, so its heartbeats stop.'],
-  ['a', 1, 'power', 'The heartbeats from the leader, **a**, stop arriving.'],
-  ['c', 2, 'power', 'The heartbeats from the leader, **a**, stop arriving.'],
+  ['a', 1, 'power', 'The heartbeats from the etcd leader, **a**, stop arriving.'],
+  ['c', 2, 'power', 'The heartbeats from the etcd leader, **a**, stop arriving.'],
 ] as const)('the silence names a cause only for this leader and term: %s in term %i, %s', (machine, term, loss, text) => {
   expect(beatsOf(election(), { lost: { machine, term, held: [] }, loss })[0]!.text).toBe(text);
 });
@@ -75,7 +75,7 @@ test('a handover has no silence, no timeout and no lost member', () => {
   const beats = beatsOf([...delivered('timeoutNow a>b', 2, 1_390), ...victory()]);
   expect(idsOf(beats)).toBe('handover asks wins writes');
   expect(beats.slice(0, 2).map(({ text }) => text)).toEqual([
-    'The leader, **a**, tells **b** to start an election right away.',
+    'The etcd leader, **a**, tells **b** to start an election right away.',
     '**b** becomes a candidate and asks for votes.',
   ]);
   expect(arrowsOf(beats[0]!)).toEqual(['a>b Take over']);
@@ -89,7 +89,7 @@ test.each([
   const beats = beatsOf([heard('b', 1_400), sent(`${type} b>a`, 3, 1_400), sent(`${type} b>c`, 3, 1_400)]);
   expect(idsOf(beats)).toBe('silence undecided');
   expect(beats[1]).toMatchObject({ halt: 'stuck', term, text: 'No member gets a majority of the votes, so etcd has no leader.' });
-  expect([beats[1]!.roles, arrowsOf(beats[1]!)]).toEqual([{ a: 'lost', b: role }, ['b>a Doesn’t arrive!', 'b>c Doesn’t arrive!']]);
+  expect([beats[1]!.roles, arrowsOf(beats[1]!)]).toEqual([{ a: 'lost', b: role }, ['b>a Doesn’t reach a!', 'b>c Doesn’t reach c!']]);
 });
 
 test('five members need three votes, and only the deciding ones are drawn', () => {
@@ -100,7 +100,6 @@ test('five members need three votes, and only the deciding ones are drawn', () =
 });
 
 test('an old leader that votes in the new term is a follower from then on', () => {
-  const vote = sent('voteReply a>b', 3, 1_502, { 'raft.granted': true });
-  const beats = beatsOf([...silence(), ...victory(), vote, received(vote)]);
+  const beats = beatsOf([...silence(), ...victory({ followers: ['a'] })]);
   expect(beats.map(({ roles }) => roles['a'])).toEqual(['lost', 'follower', 'follower', 'follower']);
 });
