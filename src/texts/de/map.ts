@@ -64,6 +64,7 @@ export const map: Catalogue['map'] = {
     term: (term) => `Term ${term}`,
   },
   quorum: {
+    title: 'Ein etcd-Cluster',
     held: 'etcd hat ein Quorum',
     lost: 'etcd hat kein Quorum',
     needs: (members) => `${members} nötig`,

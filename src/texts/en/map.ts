@@ -62,6 +62,7 @@ export const english = {
     term: (term: number): string => `term ${term}`,
   },
   quorum: {
+    title: 'One etcd cluster',
     held: 'etcd has a quorum',
     lost: 'etcd has no quorum',
     needs: (members: number): string => `needs ${members}`,

@@ -92,9 +92,12 @@ class Router {
     const station = boxes.get(workstation);
     const isStationUsed = holder && holder.machine !== workstation && path.server && controlPlanes.includes(holder.machine);
     if (isStationUsed && station) {
-      const down = this.#route(junction, boxes.get(holder.machine));
+      const card = boxes.get(holder.machine);
+      // The line turns down before the junction if it would otherwise have to come back.
+      const turn = { ...junction, x: Math.max(right(station) + STUB_PX, Math.min(junction.x, middleX(card ?? junction))) };
+      const down = this.#route(turn, card);
       const state = { use: 'active', isFailing: holder.serves === 'nothing' } as const;
-      if (down) this.#add('workstation', workstation, holder.machine, down, { ...state, path: joined(across(station, junction), down) });
+      if (down) this.#add('workstation', workstation, holder.machine, down, { ...state, path: joined(across(station, turn), down) });
     }
     for (const name of this.#input.workers) {
       const reached = this.#holderFor(name);

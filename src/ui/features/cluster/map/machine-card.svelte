@@ -69,6 +69,8 @@
     foldsAgents({ role, agents: agents.length, hasVersions: drawing.cluster.versions.labels !== undefined }, width, layout),
   );
   const isReporting = $derived(!isOff(machine) && machine.state !== 'stuck');
+  /** Two tiles leave room for the line between them. */
+  const betweenPx = $derived(width < WIDE_CARD_PX ? sizes.gap : 10);
   const isEtcdLast = $derived(layout.marginPx === 0 && role !== 'etcd');
   /** The line from the API server to etcd passes between the scheduler and the controller manager. Nothing else may be in its way. */
   const isWiredToEtcd = $derived(
@@ -83,13 +85,15 @@
     ...groups.flatMap(({ isSystem, pods }) => (isSystem ? pods.map(podItem) : [])),
   ];
   const spot = $derived(drawing.spotlight.at({ machine: machine.name, isMachine: true }, undrawn));
+  /** A narrow card keeps room for a tag on the side without links. A wide card has room for it beside its link. */
+  const isTagAbove = $derived(width < WIDE_CARD_PX ? role === 'worker' : role !== 'worker');
   const boxName = $derived(machine.name);
 </script>
 
 {#snippet tiles(group: readonly string[], isWired = false)}
   {@const { columns, heightPx } = tileGroup(group.length, width, sizes)}
-  {@const widthPx = (innerPx - (columns - 1) * sizes.gap) / columns}
-  <div class="tiles" class:wired={isWired && columns === 2}>
+  {@const widthPx = (innerPx - (columns - 1) * betweenPx) / columns}
+  <div class="tiles" style:column-gap="{betweenPx}px" class:wired={isWired && columns === 2}>
     {#each group as name (name)}
       {#if ENDPOINT_COMPONENTS.includes(name)}<FrontPart {machine} {name} path={arrangement.path} {widthPx} {heightPx} />
       {:else}<ComponentCard {machine} {name} {widthPx} {heightPx} />{/if}
@@ -128,7 +132,7 @@
   style:margin-bottom={role !== 'worker' && width < WIDE_CARD_PX && !isThumbnail ? `${FAULT_TAG_PX}px` : undefined}
   {@attach boxes.box(boxName)}
 >
-  {#if !isThumbnail || role === 'host'}<MachineHead {machine} {tag} widthPx={width} {spot} isAbove={role === 'worker'} />{/if}
+  {#if !isThumbnail || role === 'host'}<MachineHead {machine} {tag} widthPx={width} {spot} isAbove={isTagAbove} />{/if}
   {#if machine.state === 'stuck' && drawing.live}
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
@@ -196,14 +200,14 @@
   .to-etcd::before {
     content: '';
     position: absolute;
-    border-left: var(--hair) solid var(--link);
+    border-left: 2px solid var(--link);
   }
   .wired::before {
     inset: calc(-1 * var(--gap)) 25% 100%;
-    border-right: var(--hair) solid var(--link);
+    border-right: 2px solid var(--link);
   }
   .to-etcd::before {
-    inset: var(--s2) auto calc(-1 * (var(--gap) + var(--band))) calc(50% - var(--hair) / 2);
+    inset: var(--s2) auto calc(-1 * (var(--gap) + var(--band))) calc(50% - 1px);
   }
   .is-off ::before {
     display: none;

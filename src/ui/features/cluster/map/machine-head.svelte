@@ -20,7 +20,7 @@
     tag: MachineTag;
     widthPx: number;
     spot: ItemSpot | undefined;
-    /** Whether the card's links begin at its lower edge, so that only the upper one is free. */
+    /** Whether a status that doesn't fit goes on the upper edge. */
     isAbove: boolean;
   }
 
@@ -52,7 +52,9 @@
   title={whole}
   onclick={() => live?.router.select(selection)}
 >
-  <b style:font-size="{namePx}px"><span class="truncated">{stem}</span>{machine.name.slice(stem.length)}</b>
+  <b style:font-size="{namePx}px"
+    >{#if besideNamePx < 0}<span class="truncated">{stem}</span>{machine.name.slice(stem.length)}{:else}{machine.name}{/if}</b
+  >
   <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
   <SpotNote {spot} keepsState={tag.tone !== 'plain'}>
     {#if fitting !== undefined}<span class="tag {tag.tone}"><Icon name={tag.mark} />{fitting}</span>

@@ -1,6 +1,6 @@
 <!--
   etcd's quorum as a count: a seat for each voting member, filled for those that can reach each other. It's part of the band, in the margin or
-  below the members. While it would give an answer away, it only keeps its place.
+  below the members. While it would give an answer away, it only names the band.
 -->
 <script lang="ts">
   import { mapTexts } from '#texts/en/map.ts';
@@ -30,7 +30,7 @@
       </span>
       <span>{texts.together(together, members)}, {texts.needs(quorum)}</span>
     </p>
-  {/if}
+  {:else if members > 1}<p><b>{texts.title}</b></p>{/if}
 </div>
 
 <style>

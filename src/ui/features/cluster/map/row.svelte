@@ -12,7 +12,7 @@
   const { arrangement, at, boxes, layout }: { arrangement: Arrangement; at: number; boxes: Boxes; layout: MapLayout } = $props();
   /** The heights of the caption without and with its second line, and of the seats in the margin. */
   const MARGIN_PX = { title: 22, caption: 44, seats: 36 };
-  const { live } = getDrawing();
+  const { live, spotlight } = getDrawing();
   const { role, machines } = $derived(arrangement.rows[at]!);
   const rowLayout = $derived(layout.rows[at]!);
   const hasMargin = $derived(layout.marginPx > 0);
@@ -24,7 +24,8 @@
     'load-balancer': texts.notes.balancers,
     'control-plane': texts.notes.planes,
   });
-  const purpose = $derived(hasSeats && seatsTopPx < MARGIN_PX.caption ? undefined : purposes[role]);
+  const isWithheld = $derived(live !== undefined && awaitsPrediction(live.learning));
+  const purpose = $derived(isWithheld || (hasSeats && seatsTopPx < MARGIN_PX.caption) ? undefined : purposes[role]);
 </script>
 
 <div
@@ -35,8 +36,8 @@
   role="group"
   aria-label={texts.rows[role]}
 >
-  <!-- A caption could give away the answer to a prediction. -->
-  {#if hasMargin && !(live && awaitsPrediction(live.learning))}
+  <!-- Even its title could answer a question about the machines. -->
+  {#if hasMargin && !spotlight.question}
     <p class="caption" aria-hidden="true">
       <b>{texts.rows[role]}</b>{#if purpose}<span class="soft">{purpose}</span>{/if}
     </p>

@@ -93,6 +93,11 @@
     text-align: left;
     print-color-adjust: exact;
   }
+  /* The links lie below these, and take clicks. */
+  .head,
+  .wires {
+    pointer-events: none;
+  }
   .head {
     position: relative;
     flex: none;
@@ -100,6 +105,7 @@
   .head > div {
     position: absolute;
     top: 0;
+    pointer-events: auto;
   }
   .station {
     left: calc(-1 * var(--margin));

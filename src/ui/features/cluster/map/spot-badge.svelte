@@ -55,7 +55,7 @@
   :global(#page .part-tile:not(.tile, .stacked):has(> .badge.more)) {
     padding-right: 31px;
   }
-  :global(.machine-tile) > .badge {
+  :global(:is(.machine-tile, article > .title)) > .badge {
     top: -5px;
   }
   .filled {

@@ -21,8 +21,8 @@
   let bar: HTMLElement;
   const isPaused = $derived(lab.clock.status.rate === 0);
   const pausedAt = $derived(isPaused && !recording.shown ? texts.pausedAt(clockText(lab.nowMs)) : undefined);
-  /** A step's visitors start by themselves, so their lanes have room from the step's beginning. The map then keeps its size. */
-  const keepsRoom = $derived(learning.showsVisitors && !lab.visitors.isHidden);
+  /** The visitors of a step or of the shop start by themselves. Their lanes have room beforehand, so that the map keeps its size then. */
+  const keepsRoom = $derived((learning.showsVisitors || lab.visitors.isShopStarting) && !lab.visitors.isHidden);
   const hasLanes = $derived(isView(router.stage) && !(layout.isCompact && layout.isTerminalShown) && (lab.visitors.isOn || keepsRoom));
 
   // Only the map can show the past, so leaving it returns to the present.

@@ -43,7 +43,7 @@ describe('embedded', () => {
       await tab.page.locator('iframe').scrollIntoViewIfNeeded();
       await says(/^Healthy/);
       await wants(622);
-      await expect.poll(() => frame.locator('article.machine:not(.slim) [data-component="kubelet"]').count()).toBe(4);
+      await expect.poll(() => frame.locator('article.machine [data-component="kubelet"]').count()).toBe(4);
       await until('the line has run', () => succeeds('kubectl label configmap first mine=yes'));
       await button('Open the terminal').click();
       await wants(792);

@@ -149,7 +149,10 @@ test.each(SIZES)('every control and text can be reached at $width × $height', a
   await check('map');
   if (size.width > size.height) {
     await page.getByText('student@workstation').waitFor();
-    expect((await page.locator('.xterm-screen').boundingBox())!.y, 'room for five rows').toBeLessThan(size.height - 5 * 18);
+    await click('Show');
+    const top = async () => (await page.locator('.xterm-screen').boundingBox())!.y;
+    await expect.poll(top, { message: 'room for five rows' }).toBeLessThan(size.height - 5 * 18);
+    await check('map with the terminal');
   }
   for (const [view, selector] of Object.entries(VIEWS)) await checkView(view, selector);
   await go('learn/cluster');

@@ -94,31 +94,37 @@ beforeAll(async () => {
 afterAll(() => tab?.close());
 
 test('the check notices a bar that lies on the timeline', async () => {
-  const style = await tab.page.addStyleTag({ content: '.terminal { translate: 0 -72px }' });
+  const style = await tab.page.addStyleTag({ content: '.terminal { translate: 0 -30px }' });
   expect((await coveredIn(tab.page.locator('#page'))).join()).toContain('"Pause" is under');
   await style.evaluate((element: Element) => element.remove());
 });
 
-test('in the free lab, any two things leave everything in sight, and only Details takes room from the map', STORY, async () => {
-  await new LessonPage(tab.page).type('kubectl create service clusterip web --tcp=80 && kubectl create deployment web --image=nginx:1.27');
-  await part('[data-does=replay-last]').waitFor();
-  const usual: number[][] = [];
-  await atEachSize(async () => void usual.push(await sizeOfMap()));
-  const names: Name[] = ['visitors', 'fault', 'notice', 'details', 'replay'];
-  for (const pair of names.flatMap((first, at) => names.slice(at + 1).map((second) => [first, second] as const)))
-    await step(pair.join(' and '), async () => {
-      await tab.page.setViewportSize(SIZES[0]!);
-      for (const name of pair) await begin(name);
-      await atEachSize(async (at) => {
-        await part(HAPPENINGS[pair[1]].shows).waitFor();
-        await expectNothingCovered();
-        if (pair[1] !== 'details') await expect.poll(sizeOfMap).toEqual(usual[at]);
+test(
+  'in the free lab, any two things leave everything in sight, and only Details and the lanes take room from the map',
+  STORY,
+  async () => {
+    await new LessonPage(tab.page).type(
+      'kubectl create service clusterip web --tcp=80 && kubectl create deployment web --image=nginx:1.27',
+    );
+    await part('[data-does=replay-last]').waitFor();
+    const usual: number[][] = [];
+    await atEachSize(async () => void usual.push(await sizeOfMap()));
+    const names: Name[] = ['visitors', 'fault', 'notice', 'details', 'replay'];
+    for (const pair of names.flatMap((first, at) => names.slice(at + 1).map((second) => [first, second] as const)))
+      await step(pair.join(' and '), async () => {
+        await tab.page.setViewportSize(SIZES[0]!);
+        for (const name of pair) await begin(name);
+        await atEachSize(async (at) => {
+          await part(HAPPENINGS[pair[1]].shows).waitFor();
+          await expectNothingCovered();
+          if (pair[1] !== 'details' && pair[0] !== 'visitors') await expect.poll(sizeOfMap).toEqual(usual[at]);
+        });
+        await tab.page.setViewportSize(SIZES[0]!);
+        for (const name of pair.toReversed()) await HAPPENINGS[name].end();
       });
-      await tab.page.setViewportSize(SIZES[0]!);
-      for (const name of pair.toReversed()) await HAPPENINGS[name].end();
-    });
-  expect(tab.errors).toEqual([]);
-});
+    expect(tab.errors).toEqual([]);
+  },
+);
 
 test("in a lesson, the coach's advice stays in sight beside each of them", STORY, async () => {
   const lesson = new LessonPage(tab.page);

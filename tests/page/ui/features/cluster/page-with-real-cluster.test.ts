@@ -167,12 +167,12 @@ describe('the page over a real cluster', () => {
 
   test('says that a machine is off, and remembers it over a reload', async () => {
     await page.getByRole('button', { name: /^worker-1 ?, running/ }).click();
-    await page.getByRole('button', { name: 'Power off' }).click();
+    await page.getByRole('button', { name: 'Power off', exact: true }).click();
     await page.getByRole('article', { name: 'worker-1' }).getByRole('button', { name: 'kubelet on worker-1, off' }).waitFor();
     await page.goto(served.url);
     await page.getByRole('button', { name: /^worker-1 ?, off/ }).waitFor();
     await page.getByRole('button', { name: /^worker-1 ?, off/ }).click();
-    await page.getByRole('button', { name: 'Power on' }).click();
+    await page.getByRole('button', { name: 'Power on', exact: true }).click();
     await page.getByRole('button', { name: 'kubelet on worker-1, running' }).waitFor();
     expect(errors).toEqual([]);
   });

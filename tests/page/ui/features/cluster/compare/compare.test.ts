@@ -56,8 +56,8 @@ describe('comparing two shapes', () => {
     await step('one clock keeps the time of both through boot, pause, step and speed', async () => {
       const { page } = opened;
       await opened.page.getByRole('radio', { name: 'Stacked or external' }).click();
-      await region('Left').getByLabel('Control plane nodes').selectOption('1');
-      await region('Right').getByLabel('Control plane nodes').selectOption('2');
+      await region('Left').getByRole('combobox', { name: 'Control plane nodes' }).selectOption('1');
+      await region('Right').getByRole('combobox', { name: 'Control plane nodes' }).selectOption('2');
       await region('Right').getByLabel('etcd hosts').selectOption('1');
       await button('Start both').click();
       await region('Time in both clusters').waitFor();

@@ -5,6 +5,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { CURRENT_VERSION, openLab, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
+import { drawingFlaws } from './drawing-flaws.ts';
 
 const LESSON = `---
 id: parts
@@ -49,7 +50,7 @@ let page: Page;
 const outline = () =>
   page.locator('.map').evaluate((map) => ({
     boxes: [map, ...map.querySelectorAll('article')].map((each) => JSON.stringify(each.getBoundingClientRect())),
-    words: ['Stores every object', 'controller manager'].filter((words) => map.textContent.includes(words)),
+    words: ['Manage the cluster', 'scheduler'].filter((words) => map.textContent.includes(words)),
   }));
 const powerOff = (name: string) => page.evaluate((machine) => lab.machines.powerOff(machine), name);
 
@@ -63,7 +64,7 @@ afterAll(() => tab?.close());
 test('the free lab keeps its machines and captions in place', STORY, async () => {
   await page.evaluate(() => lab.time.setRate(2));
   await page.locator('[data-does=deploy-shop]').waitFor();
-  const before = await outline();
+  let before = await outline();
   expect(before.words).toHaveLength(2);
 
   await step('details appear on a click', async () => {
@@ -77,7 +78,14 @@ test('the free lab keeps its machines and captions in place', STORY, async () =>
   });
 
   await step('the shop and its replay', async () => {
+    // The click opens the terminal and the lanes. What follows from it moves nothing.
+    await page.evaluate(() => lab.time.setRate(0));
     await page.locator('[data-does=deploy-shop]').click();
+    await page.locator('[data-lane=visits]').waitFor();
+    await page.locator('section.terminal:not(.one-line)').waitFor();
+    expect(await page.locator('.map .sheet').evaluate(drawingFlaws)).toEqual([]);
+    before = await outline();
+    await page.evaluate(() => lab.time.setRate(2));
     await expect.poll(() => page.locator('.map .pod.serving').allTextContents()).toEqual(['shop', 'shop', 'shop']);
     await expect.poll(outline).toEqual(before);
     await page.locator('[data-does=replay-last]').click();
@@ -118,9 +126,9 @@ test('a step draws its parts, and the seats once its guess is locked', STORY, as
     await lesson.predict('loses');
     for (const name of ['control-plane-2', 'control-plane-3']) await powerOff(name);
     await page.locator('.map [data-spot-line]').getByText('waits for a second member').waitFor();
-    await expect.poll(() => page.locator('[data-quorum]').innerText()).toMatch(/No quorum\s+1 of 3 members reachable\s+needs 2/);
+    await expect.poll(() => page.locator('[data-quorum]').innerText()).toMatch(/etcd has no quorum\s+1 of 3, needs 2/);
     expect(await page.locator('[data-quorum] .taken').count()).toBe(1);
-    expect(await outline()).toEqual(before);
+    expect((await outline()).boxes).toEqual(before.boxes);
     expect(await seriousViolations(page)).toEqual([]);
   });
 

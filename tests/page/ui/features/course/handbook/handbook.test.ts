@@ -24,6 +24,7 @@ import { pickFile } from '../../../../file-picker.ts';
 import { openSettings } from '../../../../dock.ts';
 import { openLab, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
+import { drawingFlaws } from '../../cluster/map/drawing-flaws.ts';
 
 const OWN_LESSON = `---
 id: terms
@@ -123,17 +124,16 @@ describe('learning without a lesson', () => {
     await tab.goto(`${open.url}${SMALL}&lang=de&theme=dark#map`);
     await tab.locator('.elsewhere').waitFor();
     await tab.evaluate(() => void (location.hash = 'handbook/all'));
-    await tab.locator('[data-figure=raft]').waitFor();
-    const overflowing = await tab.evaluate(() =>
-      [...document.querySelectorAll('figure text')].flatMap((text) => {
-        const [inner, outer] = [text, text.closest('g')?.querySelector('rect') ?? text.closest('svg')!].map((each) =>
-          each.getBoundingClientRect(),
-        );
-        return inner!.left < outer!.left || inner!.right > outer!.right ? [text.textContent] : [];
-      }),
-    );
-    expect(overflowing).toEqual([]);
-    expect(await tab.locator('article').evaluate((article) => article.scrollWidth - article.clientWidth)).toBe(0);
+    await tab.locator('[data-figure=raft] .sheet').waitFor();
+    const figures = await tab.locator('figure .sheet').all();
+    expect(figures.length).toBeGreaterThanOrEqual(4);
+    for (const figure of figures) expect(await figure.evaluate(drawingFlaws)).toEqual([]);
+    expect(
+      await tab
+        .locator('article')
+        .first()
+        .evaluate((article) => article.scrollWidth - article.clientWidth),
+    ).toBe(0);
     expect(await seriousViolations(tab)).toEqual([]);
     await tab.close();
   });

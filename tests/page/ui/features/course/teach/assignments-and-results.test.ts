@@ -41,17 +41,13 @@ test('a still picture has the title and machines of its lesson or task, without 
   page.on('response', (response) => void (response.url().endsWith('.js') && scripts.push(response.text())));
   await page.goto(`${tab.url}?embed&start=click&lesson=who-is-who`);
   await textOf(page.locator('h1')).toBe('Meet the components');
-  expect(await page.locator('[data-kind=machine] text').allTextContents()).toEqual([
-    'worker-1',
-    'worker-2',
-    'load balancer',
-    'control-plane',
-  ]);
+  const machines = () => page.locator('article .title b').allTextContents();
+  await expect.poll(machines).toEqual(['control-plane', 'worker-1', 'worker-2']);
   expect((await Promise.all(scripts)).filter((text) => text.includes('### Why'))).toEqual([]);
   page.removeAllListeners('response');
   await page.goto(`${tab.url}?embed&start=click&task=${TASK}`);
   await textOf(page.locator('main')).toMatch(/^Create a Deployment with a probe .* Start the task/);
-  expect(await page.locator('[data-kind=machine] text').allTextContents()).toEqual(['worker-1', 'load balancer', 'control-plane']);
+  await expect.poll(machines).toEqual(['control-plane', 'worker-1']);
   await page.close();
 });
 
