@@ -46,8 +46,8 @@
     }),
   );
   /** A partition shows in its machines' headers and in etcd's band, so its other links get no label. */
-  const isPartitioned = ({ a, b, kind, isCut }: LinkPath): boolean =>
-    isCut && kind === 'request' && arrangement.groupOf(a).length + arrangement.groupOf(b).length > 0;
+  const isPartitioned = ({ a, b, kind, isCut, roomPx }: LinkPath): boolean =>
+    isCut && (kind === 'request' || roomPx === 0) && arrangement.groupOf(a).length + arrangement.groupOf(b).length > 0;
   const labeledFaults = $derived(paths.filter((link) => link.fault !== '' && !isPartitioned(link)));
   /** The places where the learner's path ends too early. */
   const deadEnds = $derived(paths.filter(({ use, isFailing, fault }) => use !== 'plain' && isFailing && fault === ''));

@@ -55,6 +55,13 @@
   const fitting = $derived.by(steady(() => layoutFor(size, needs, extras)));
   const layout = $derived.by(steady(() => (zoom.isNear ? zoomedInLayout(size, needs, extras) : fitting)));
 
+  const scrolls = $derived(widthPx > 0 && fitting.heightPx + fitting.footPx > size.height);
+
+  // A map that has to scroll starts at the control plane, which matters more than the worker nodes above it.
+  $effect(() => {
+    if (scrolls && frame) frame.scrollTop = frame.querySelector<HTMLElement>('.sheet > .head')?.offsetTop ?? 0;
+  });
+
   function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     if (event.key === 'Escape' && router.selection) router.deselect();
     else if (!zoom.takeKey(event)) moveByArrow(event);

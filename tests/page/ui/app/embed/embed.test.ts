@@ -24,7 +24,7 @@ describe('embedded', () => {
     (await frame.waitForFunction(() => window.lab?.spec && [lab.cluster, lab.spec.workers], null, { polling: 50 })).jsonValue();
 
   async function embed(query: string, belowPx = 0): Promise<void> {
-    const body = `<link rel="icon" href="favicon.svg"><input><div style="height:${belowPx}px"></div><iframe width="800" height="622" src="./?embed&${query}"></iframe>`;
+    const body = `<link rel="icon" href="favicon.svg"><input><div style="height:${belowPx}px"></div><iframe width="800" height="632" src="./?embed&${query}"></iframe>`;
     await tab.page.route('**/course.html', (route) => route.fulfill({ contentType: 'text/html', body }), { times: 1 });
     await tab.page.goto(`${tab.url}course.html`);
     frame = tab.page.frames()[1]!;
@@ -38,15 +38,15 @@ describe('embedded', () => {
   test('it starts in sight, and keeps a cluster for each shape that its URL names', STORY, async () => {
     await step('it is a picture until it comes into sight, and then has cards in the same height', async () => {
       await embed(`start=visible&workers=1&${RUN}`, 3_000);
-      await wants(622);
+      await wants(632);
       expect(tab.page.workers()).toEqual([]);
       await tab.page.locator('iframe').scrollIntoViewIfNeeded();
       await says(/^Healthy/);
-      await wants(622);
+      await wants(632);
       await expect.poll(() => frame.locator('article.machine [data-component="kubelet"]').count()).toBe(4);
       await until('the line has run', () => succeeds('kubectl label configmap first mine=yes'));
       await button('Open the terminal').click();
-      await wants(792);
+      await wants(802);
       await terminalMenu(frame, 'Hide');
     });
 
