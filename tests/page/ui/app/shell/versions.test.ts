@@ -26,7 +26,7 @@ test('the page follows its components from one version to another', async () => 
 
   await tab.showCluster('mixed-versions', false);
   await expectVersion(tab.page, `${old} / ${next} (mixed)`);
-  expect(await tags.allTextContents()).toEqual([next, old, old, images.etcd.split('-')[0], old, old]);
+  expect(await tags.allTextContents()).toEqual([next, old, old, old, old, images.etcd.split('-')[0]]);
   expect(tab.errors).toEqual([]);
 });
 
