@@ -66,7 +66,10 @@ describe('what is there to be copied', () => {
     onTestFinished(() => site.labHeaders.clear());
     await clearCache();
     await site.paste(`<iframe sandbox="allow-scripts" width="800" height="600" srcdoc='${snippets[0]}'></iframe>`);
-    await frame().frameLocator('iframe').getByRole('button').waitFor();
+    await frame()
+      .frameLocator('iframe')
+      .getByRole('button', { name: /^Start/ })
+      .waitFor();
     await frame().locator('tabernetes-lab').evaluate(speakGerman);
     await frame().frameLocator('iframe').locator('html[lang=de]').waitFor();
     writeFileSync(join(folder, 'course.html'), (await site.page.locator('iframe').getAttribute('srcdoc'))!);

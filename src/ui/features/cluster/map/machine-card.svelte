@@ -52,7 +52,9 @@
     const { faults } = drawing.cluster;
     if (role === 'load-balancer') return balancerTag(machine, arrangement.path, faults, apart);
     const own = machineTag(machine, node, faults, apart, false);
-    return role === 'etcd' ? etcdHostTag(own, drawing.spotlight.shows('addresses')) : own;
+    if (role === 'etcd') return etcdHostTag(own, drawing.spotlight.shows('addresses'));
+    const hasZones = (drawing.cluster.spec?.zones ?? 1) > 1 && !arrangement.parts.isFew;
+    return own.tone === 'plain' && hasZones ? { ...own, more: ` · ${machine.zone}` } : own;
   });
 
   const allNames = $derived(drawnComponents(machine, drawing.cluster.spec?.topology));

@@ -89,4 +89,9 @@
     border-color: var(--hue-etcd);
     background: var(--hue-etcd);
   }
+  @container scene (max-width: 339px) {
+    .seats {
+      display: none;
+    }
+  }
 </style>

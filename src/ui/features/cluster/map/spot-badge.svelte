@@ -58,6 +58,9 @@
   :global(:is(.machine-tile, article > .title)) > .badge {
     top: -5px;
   }
+  :global(.machine-tile.tight) > .badge {
+    top: -11px;
+  }
   .filled {
     background: var(--accent);
     color: var(--on-accent);

@@ -54,7 +54,7 @@ describe('embedded', () => {
       await frame.getByRole('radio', { name: 'over 10 s' }).click();
       await button('Power off the leader').click();
       await says(/The next write succeeded after \d\.\d s\. You predicted: over 10 s/);
-      await button(/^Power on control-plane-\d/).click();
+      await frame.getByText(/^Power on control-plane-\d/).click();
       await button('Try again').click();
       await says('Step 1 of 3');
     });

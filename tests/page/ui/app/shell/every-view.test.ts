@@ -149,7 +149,7 @@ test.each(SIZES)('every control and text can be reached at $width × $height', a
   await check('map');
   if (size.width > size.height) {
     await page.getByText('student@workstation').waitFor();
-    await click('Show');
+    await page.locator('.xterm-helper-textarea').focus();
     const top = async () => (await page.locator('.xterm-screen').boundingBox())!.y;
     await expect.poll(top, { message: 'room for five rows' }).toBeLessThan(size.height - 5 * 18);
     await check('map with the terminal');

@@ -58,7 +58,7 @@ describe('comparing two shapes', () => {
       await opened.page.getByRole('radio', { name: 'Stacked or external' }).click();
       await region('Left').getByRole('combobox', { name: 'Control plane nodes' }).selectOption('1');
       await region('Right').getByRole('combobox', { name: 'Control plane nodes' }).selectOption('2');
-      await region('Right').getByLabel('etcd hosts').selectOption('1');
+      await region('Right').getByRole('combobox', { name: 'etcd hosts' }).selectOption('1');
       await button('Start both').click();
       await region('Time in both clusters').waitFor();
       pausedAtMs = await page.evaluate(() => lab.time.now);

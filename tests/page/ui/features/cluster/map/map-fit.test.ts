@@ -1,6 +1,6 @@
 /** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a fake lab. */
 // @covers src/texts/de/map.ts
-// @covers src/ui/features/cluster/map/balancer-card.svelte
+// @covers src/ui/features/cluster/map/front-part.svelte
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createProfile, type Profile } from '../../../../chromium.ts';
@@ -68,12 +68,13 @@ describe('a small cluster fits, a large one scrolls down, and arrow keys reach a
   test('has every pod of the largest cluster, and draws only those near the view', async () => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(`${served.url}?workers=55&fake-pods=2000&fake-off=worker-17`);
-    const last = page.locator('article[data-machine="worker-55"]');
+    // The map starts at the control plane, below the last worker node.
+    const first = page.locator('article[data-machine="worker-1"]');
     await page.locator('[data-pod^="default/"]').first().waitFor();
     expect(await page.locator('.agents button').count()).toBe(3 * 58);
-    expect(await last.locator('[data-pod]').count()).toBe(0);
-    await last.scrollIntoViewIfNeeded();
-    await expect.poll(() => last.locator('[data-pod^="default/"]').count()).toBeGreaterThan(30);
+    await expect.poll(() => first.locator('[data-pod]').count()).toBe(0);
+    await first.scrollIntoViewIfNeeded();
+    await expect.poll(() => first.locator('[data-pod^="default/"]').count()).toBeGreaterThan(30);
     expect(await page.locator('.pods .count').count()).toBe(0);
     expect(await page.locator('[data-pod]').count()).toBeLessThan(1_000);
   });

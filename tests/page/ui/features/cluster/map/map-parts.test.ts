@@ -74,6 +74,9 @@ test('the free lab keeps its machines and captions in place', STORY, async () =>
       .locator('.map')
       .getByText(/term \d/)
       .waitFor();
+    const worker = page.getByRole('article', { name: 'worker-2' }).locator('.title');
+    await worker.click();
+    await expect.poll(() => worker.innerText()).toContain('10.0.0.42 · zone-b');
     await page.keyboard.press('Escape');
   });
 
