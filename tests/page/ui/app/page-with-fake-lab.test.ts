@@ -6,8 +6,6 @@
 // @covers src/ui/features/cluster/map/component-card.svelte
 // @covers src/ui/features/cluster/map/etcd-card.svelte
 // @covers src/ui/features/cluster/map/legend.svelte
-// @covers src/ui/features/cluster/map/slim-label.svelte
-// @covers src/ui/features/cluster/map/steering-parts.svelte
 // @covers src/ui/features/cluster/map/zoom.svelte.ts
 // @covers src/ui/features/cluster/new-cluster
 // @covers src/ui/features/cluster/panel

@@ -138,9 +138,15 @@
     session.close();
     drafts.release();
   });
+
+  /** On a terminal of one line, a message can take the screen's place. A click on it opens the terminal too. */
+  function onClick({ target }: MouseEvent): void {
+    if (!isAside && !terminals.isUnfolded && target instanceof Element && !target.closest('button')) terminals.focus();
+  }
 </script>
 
-<div class="shell flex-column fill" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the keyboard reaches the screen itself) -->
+<div class="shell flex-column fill" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus} onclick={onClick}>
   {#if waiting !== ''}
     <p>{waiting}</p>
   {:else if station?.state === 'stuck'}

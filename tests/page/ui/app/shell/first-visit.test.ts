@@ -1,6 +1,5 @@
 /** Somebody who knows no word of Kubernetes answers five questions from the screen alone: by what is in sight at 1280 × 720, and by clicks on it. */
 // @covers src/ui/components/details-layout.svelte
-// @covers src/ui/features/cluster/map/note.svelte
 // @covers src/ui/features/cluster/panel/etcd-places.svelte
 // @covers src/ui/features/cluster/panel/talks-to.svelte
 // @covers src/texts/en/explanations.ts

@@ -16,7 +16,8 @@ async function untilSaved(): Promise<void> {
 }
 
 async function type(keys: string, result: RegExp): Promise<void> {
-  await open.page.locator('.xterm:visible').click({ position: { x: 20, y: 8 } });
+  await open.page.locator('.shell:visible').click();
+  await open.page.locator('.xterm.focus').waitFor();
   await open.page.keyboard.type(keys);
   await screen().toMatch(result);
 }
