@@ -89,9 +89,4 @@
     border-color: var(--hue-etcd);
     background: var(--hue-etcd);
   }
-  @container scene (max-width: 339px) {
-    .seats {
-      display: none;
-    }
-  }
 </style>

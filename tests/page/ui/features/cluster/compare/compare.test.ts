@@ -125,7 +125,10 @@ describe('comparing two shapes', () => {
           .getByText(/ (on|off)$/)
           .first()
           .textContent();
-      const machinesOff = (side: string) => region(side).locator('.machine.hatched > b').allTextContents();
+      const machinesOff = (side: string) =>
+        region(side)
+          .locator('article.is-off')
+          .evaluateAll((cards) => cards.map((card) => card.getAttribute('data-machine')));
       await opened.page.getByRole('checkbox', { name: 'control-plane-2 External only' }).waitFor();
       await opened.page.getByRole('checkbox', { name: 'control-plane-1' }).check();
       expect(await zone.isChecked()).toBe(false);

@@ -40,7 +40,8 @@ export async function drawingFlaws(sheet: Element): Promise<string[]> {
   });
 
   function frames(parent: Element): Element[] {
-    const all = [sheet, parent.closest(`.tile, article, ${LABELS}`) ?? sheet];
+    const box = parent.closest(`.tile, article, ${LABELS}`);
+    const all = box && sheet.contains(box) ? [sheet, box] : [sheet];
     for (let each = parent; each !== sheet; each = each.parentElement!) if (getComputedStyle(each).overflow !== 'visible') all.push(each);
     return all;
   }

@@ -76,7 +76,7 @@ describe('a small cluster fits, a large one scrolls down, and arrow keys reach a
     await first.scrollIntoViewIfNeeded();
     await expect.poll(() => first.locator('[data-pod^="default/"]').count()).toBeGreaterThan(30);
     expect(await page.locator('.pods .count').count()).toBe(0);
-    expect(await page.locator('[data-pod]').count()).toBeLessThan(1_000);
+    await expect.poll(() => page.locator('article[data-machine="worker-55"] [data-pod]').count()).toBe(0);
   });
 
   test('draws the path through the holder of a virtual IP, and moves it in a failover', async () => {
