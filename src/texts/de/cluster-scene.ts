@@ -7,8 +7,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     neutral: 'Der Cluster',
     starting: 'Der Cluster startet',
     resuming: 'Der Cluster wird geladen',
-    hidden: (machines) =>
-      machines.length === 1 ? `(${machines[0]} ist ausgeblendet)` : `(${machines.length} Worker-Nodes sind ausgeblendet)`,
+    hidden: (count, first) => (count === 1 ? `(${first} ist ausgeblendet)` : `(${count} Worker-Nodes sind ausgeblendet)`),
     notStarted: 'Der Cluster konnte nicht starten',
     missing: {
       everything: 'Auf diesen Maschinen kannst du einen Cluster bauen',

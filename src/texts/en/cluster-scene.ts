@@ -7,8 +7,7 @@ export const english = {
     neutral: 'The cluster',
     starting: 'The cluster is starting',
     resuming: 'The cluster is loading',
-    hidden: (machines: readonly string[]) =>
-      machines.length === 1 ? `(${machines[0]} isn’t shown)` : `(${machines.length} worker nodes aren’t shown)`,
+    hidden: (count: number, first: string) => (count === 1 ? `(${first} isn’t shown)` : `(${count} worker nodes aren’t shown)`),
     notStarted: "The cluster couldn't start",
     missing: {
       everything: 'These machines are ready for you to build a cluster',

@@ -24,7 +24,7 @@ interface DrawnList<T> {
 }
 
 export interface DrawnCluster {
-  readonly spec: Pick<ClusterSpec, 'topology' | 'profile'> | undefined;
+  readonly spec: (Pick<ClusterSpec, 'topology' | 'profile'> & Partial<Pick<ClusterSpec, 'zones'>>) | undefined;
   readonly nowMs: number;
   readonly machines: ReadonlyMap<string, MachineInfo>;
   readonly versions: ClusterVersions;

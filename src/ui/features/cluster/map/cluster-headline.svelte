@@ -42,6 +42,6 @@
 <SceneHeadline
   {now}
   {diagnosis}
-  remark={hidden.length > 0 ? clusterSceneTexts().headline.hidden(hidden) : undefined}
+  remark={hidden.length > 0 ? clusterSceneTexts().headline.hidden(hidden.length, hidden[0]!) : undefined}
   neutral={clusterSceneTexts().headline.neutral}
 />

@@ -27,6 +27,13 @@
     margin: var(--s4) auto;
     break-inside: avoid;
   }
+  /* A phone's text column is too narrow for three control plane nodes' names, so the picture uses its margins too. */
+  @media (max-width: 399px) {
+    figure > :global(.cluster-picture) {
+      width: calc(100% + 2 * var(--s4));
+      margin-inline: calc(-1 * var(--s4));
+    }
+  }
   figcaption {
     margin-top: var(--s2);
     font-size: var(--text);
