@@ -128,7 +128,7 @@ export const tour = [
       await type(page, 'kubectl -n shop create deployment web --image=nginx:1.27 --replicas=3');
       await page.locator('.xterm:visible').getByText('deployment.apps/web created').waitFor();
       await type(page, 'kubectl -n shop set resources deployment web --requests=cpu=100m,memory=128Mi');
-      await page.getByText('resource requirements updated').waitFor();
+      await page.locator('.xterm-rows').getByText('resource requirements updated').waitFor();
       await page.getByRole('button', { name: 'Grade', exact: true }).click();
       await page.getByRole('heading', { name: '3 of 5 points' }).waitFor();
     },
