@@ -73,6 +73,7 @@ export const learn: Catalogue['learn'] = {
   },
   command: {
     run: 'Ausführen',
+    runAgain: 'Wiederholen',
     stop: 'Stopp',
     cancel: 'Abbrechen',
     output: 'Ausgabe',
@@ -80,6 +81,8 @@ export const learn: Catalogue['learn'] = {
     noSpace: 'Kein Leerzeichen bei ↳.',
     running: 'Läuft …',
     noOutput: 'Der Befehl hat nichts ausgegeben.',
+    tooEarly: 'Dieser Befehl lief zu früh. Wiederhole ihn, wenn er an der Reihe ist.',
+    tooLate: 'Der Cluster hat sich seit diesem Schritt verändert. Die Erklärung passt deshalb nicht zu dieser Ausgabe.',
     stopped: 'Du hast den Befehl gestoppt.',
     failed: (exitCode) => `Der Befehl ist mit Exit-Code ${exitCode} fehlgeschlagen.`,
     loggedIn: 'Du bist angemeldet. Befehle laufen auf dieser Maschine, bis du „exit“ eingibst.',

@@ -72,6 +72,7 @@ export const english = {
   },
   command: {
     run: 'Run',
+    runAgain: 'Run again',
     stop: 'Stop',
     cancel: 'Cancel',
     output: 'Output',
@@ -79,6 +80,8 @@ export const english = {
     noSpace: 'No space at ↳.',
     running: 'Running…',
     noOutput: 'The command printed nothing.',
+    tooEarly: 'This command ran too early. Run it again when you get here.',
+    tooLate: 'The cluster has changed since this step, so this output isn’t the one that it explains.',
     stopped: 'You stopped the command.',
     failed: (exitCode: number) => `The command failed with exit code ${exitCode}.`,
     loggedIn: 'You’re logged in. Commands run on that machine until you type “exit”.',

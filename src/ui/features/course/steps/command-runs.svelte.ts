@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import { chainedIn, isSameCommand, setsOwnPace, type Command, type LessonSession } from '#lessons';
+import { chainedIn, hasFailed, isSameCommand, setsOwnPace, type Command, type LessonSession } from '#lessons';
 import { CommandRunner, TICK_MS } from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
@@ -31,7 +31,22 @@ export type Obstacle = 'queued' | 'start' | 'guess' | 'paused' | 'button' | 'rea
  */
 const READY_AFTER_PASS_MS = 5_000;
 
+/** Why a run isn't the one that its captions describe. `late` means that the cluster has moved on since the command's step. */
+export type RunFlaw = 'early' | 'late' | 'failed';
+
+/** The step on screen. */
+interface ShownStep {
+  readonly commands: readonly StepCommand[];
+  /** Returns what would be wrong with running a command now. */
+  mistiming(key: string): 'early' | 'late' | undefined;
+  showOutput(): void;
+}
+
 interface Run {
+  readonly block: Command | undefined;
+  readonly mistiming: 'early' | 'late' | undefined;
+  /** Whether a run before this one counted. Repeating a command that has done its work may fail, as `kubectl create` does. */
+  readonly isRepeat: boolean;
   readonly command: ShellCommand;
   readonly shell: Shell | undefined;
   /** The lab time at which the run began. */
@@ -52,7 +67,7 @@ function isInterruptKey(event: KeyboardEvent): boolean {
 export class CommandRuns {
   readonly #views: Views;
   readonly #session: LessonSession;
-  readonly #commands: () => readonly StepCommand[];
+  readonly #step: ShownStep;
   /** Its blocks have one command each, and a command's key is both its text and its block's ID. */
   readonly #runner: CommandRunner<Shell>;
   readonly #runs = new SvelteMap<string, Run>();
@@ -65,15 +80,15 @@ export class CommandRuns {
   /** The key of the command that began last. */
   latest = $state<string>();
 
-  /** Create it during component initialization. `commands` returns the commands of the step on screen. */
-  constructor(views: Views, session: LessonSession, commands: () => readonly StepCommand[], showOutput: () => void) {
+  /** Create it during component initialization. */
+  constructor(views: Views, session: LessonSession, step: ShownStep) {
     this.#views = views;
     this.#session = session;
-    this.#commands = commands;
+    this.#step = step;
     this.#runner = new CommandRunner({
       front: () => views.terminals.front,
       type: (shell, line, key) => {
-        showOutput();
+        step.showOutput();
         const command = shell.run(line)!;
         this.#recordRun(key, command);
         return command;
@@ -89,6 +104,12 @@ export class CommandRuns {
     $effect(() => {
       const [first] = this.#queue;
       if (first !== undefined && this.#ownObstacleOf(first) === undefined) untrack(() => this.#tick(0));
+    });
+    // A command that started too early, such as a watch, counts if it's still running when its time has come.
+    $effect(() => {
+      for (const [key, run] of this.#runs)
+        if (run.mistiming === 'early' && run.command.isRunning && !step.mistiming(key))
+          this.#runs.set(key, { ...run, mistiming: undefined });
     });
     $effect(() => (this.#hasOpenBlocks ? every(TICK_MS, () => this.#tick(TICK_MS)) : undefined));
   }
@@ -115,6 +136,26 @@ export class CommandRuns {
     return this.#runs.get(key ?? '')?.command;
   }
 
+  /** Returns why the command's latest run gets no captions. */
+  flawOf(key: string): RunFlaw | undefined {
+    const run = this.#runs.get(key);
+    if (!run?.block) return undefined;
+    const { block, command, mistiming } = run;
+    return mistiming ?? (!command.passesOnExitCode && hasFailed(block, command.exitCode) ? 'failed' : undefined);
+  }
+
+  /** Whether a command has run, but only too early or with an error. Ordinary Markdown doesn't say which errors are intended. */
+  needsRepeat(key: string): boolean {
+    const flaw = this.flawOf(key);
+    if (flaw === undefined || flaw === 'late' || this.#session.lesson.isPage) return false;
+    return !this.#runs.get(key)!.isRepeat;
+  }
+
+  /** Whether a command has run as its step describes. */
+  counts(key: string): boolean {
+    return this.#runs.has(key) && !this.needsRepeat(key);
+  }
+
   shellOf(key: string): Shell | undefined {
     return this.#runs.get(key)?.shell;
   }
@@ -130,8 +171,8 @@ export class CommandRuns {
    * yet.
    */
   keyOf(typed: string, login?: string): string | undefined {
-    const same = this.#commands().filter(({ line }) => line !== undefined && isSameCommand(typed, line, login));
-    return (same.find(({ key }) => !this.#runs.has(key)) ?? same.at(-1))?.key;
+    const same = this.#step.commands.filter(({ line }) => line !== undefined && isSameCommand(typed, line, login));
+    return (same.find(({ key }) => !this.counts(key)) ?? same.at(-1))?.key;
   }
 
   enqueue(key: string): void {
@@ -158,7 +199,7 @@ export class CommandRuns {
   leaveStep(): void {
     this.#dequeue(this.#queue);
     this.latest = undefined;
-    for (const { key, block } of this.#commands()) if (block.output?.runsUntilStopped) this.stop(key);
+    for (const { key, block } of this.#step.commands) if (block.output?.runsUntilStopped) this.stop(key);
   }
 
   /** Returns why a queued command can't start yet. Undefined if it isn't queued or can start now. */
@@ -171,7 +212,7 @@ export class CommandRuns {
   /** Returns why the lesson holds back the first command in the queue. */
   #ownObstacleOf(key: string): Obstacle | undefined {
     const { lab, learning, terminals } = this.#views;
-    const command = this.#commands().find((each) => each.key === key);
+    const command = this.#step.commands.find((each) => each.key === key);
     if (command?.awaits === 'start' || command?.awaits === 'guess') return command.awaits;
     if (lab.clock.status.rate === 0) return 'paused';
     const tracker = terminals.front?.state === 'open' ? terminals.front.tracker : undefined;
@@ -204,7 +245,7 @@ export class CommandRuns {
   }
 
   #lineOf(key: string): string | undefined {
-    return this.#commands().find((each) => each.key === key)?.line;
+    return this.#step.commands.find((each) => each.key === key)?.line;
   }
 
   #isKnown(command: ShellCommand | undefined): boolean {
@@ -213,14 +254,21 @@ export class CommandRuns {
 
   #recordRun(key: string, command: ShellCommand): void {
     this.#waitingSinceMs = this.#nowMs;
-    this.#runs.set(key, { command, shell: this.#views.terminals.front, atMs: this.#nowMs });
+    this.#runs.set(key, {
+      block: this.#step.commands.find((each) => each.key === key)?.block,
+      mistiming: this.#step.mistiming(key),
+      isRepeat: this.counts(key),
+      command,
+      shell: this.#views.terminals.front,
+      atMs: this.#nowMs,
+    });
     this.latest = key;
   }
 
   #match(command: ShellCommand): void {
     this.#session.coach.noteStart();
     if (this.#isKnown(command)) return;
-    const openFirst = this.#commands().toSorted((a, b) => Number(this.#runs.has(a.key)) - Number(this.#runs.has(b.key)));
+    const openFirst = this.#step.commands.toSorted((a, b) => Number(this.counts(a.key)) - Number(this.counts(b.key)));
     const lines = openFirst.map(({ line }) => line ?? '');
     const chained = chainedIn(command.line, lines, command.login).map((at) => openFirst[at]!.key);
     const keys = (chained.length > 1 ? chained : [this.keyOf(command.line, command.login)]).filter((key) => key !== undefined);

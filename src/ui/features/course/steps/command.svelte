@@ -1,7 +1,7 @@
 <!-- One command with its Run button. Below it are the explanations of its marked output, or the reason why it's waiting. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Command } from '#lessons';
+  import { hasFailed, type Command } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import CommandOutput from './command-output.svelte';
   import CommandWait from './command-wait.svelte';
@@ -27,18 +27,28 @@
   const run = $derived(view.runs.runOf(key));
   const isBusy = $derived(key !== undefined && view.runs.isBusy(key));
   const obstacle = $derived(key === undefined ? undefined : view.runs.obstacleOf(key));
-  const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
+  const isFailed = $derived(hasFailed(block, run?.exitCode));
+  const flaw = $derived(key === undefined ? undefined : view.runs.flawOf(key));
+  const needsRepeat = $derived(key !== undefined && view.runs.needsRepeat(key));
   const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
   const marks = $derived(view.marks.of(key));
-  const hasNotes = $derived(view.showsMarkNotes || (view.isPassed && key !== undefined && view.marks.isWithheld(key)));
+  /** A lesson whose commands can't run explains their output in words. */
+  const hasNotes = $derived(!view.mayRun && !view.needsGuess);
   const output = $derived(view.isOutputInText ? (run?.output ?? '') : '');
   const note = $derived.by(() => {
     if (!run) return '';
     if (run.isRunning && run.hasLoggedIn) return texts.loggedIn;
     if (run.isFullScreen) return texts.inTerminal;
-    if (hasFailed) return run.exitCode === INTERRUPTED ? texts.stopped : texts.failed(run.exitCode ?? 0);
+    if (flaw === 'early' && needsRepeat && !run.isRunning) return texts.tooEarly;
+    if (isFailed) return run.exitCode === INTERRUPTED ? texts.stopped : texts.failed(run.exitCode ?? 0);
+    if (flaw === 'late' && block.output) return texts.tooLate;
     if (!view.isOutputInText || output !== '') return '';
     return run.isRunning ? texts.running : texts.noOutput;
+  });
+  const label = $derived.by(() => {
+    if (obstacle) return texts.cancel;
+    if (isBusy) return texts.stop;
+    return needsRepeat ? texts.runAgain : texts.run;
   });
   let button = $state<HTMLElement>();
   let fields = $state<{ reportValidity(): boolean }>();
@@ -53,7 +63,7 @@
   }
 
   $effect(() => {
-    if (wasBusy && !isBusy && run && !hasFailed && document.activeElement === button) void tick().then(() => focusNext(button));
+    if (wasBusy && !isBusy && run && !isFailed && document.activeElement === button) void tick().then(() => focusNext(button));
     wasBusy = isBusy;
   });
   $effect(() => {
@@ -74,7 +84,7 @@
           bind:element={button}
           {onclick}
           ><Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
-          {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</Button
+          {label}</Button
         >
       {/if}
     </div>
@@ -88,10 +98,10 @@
         {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
       </div>
       {#if output !== ''}<CommandOutput {output} {marks} />{/if}
-      {#if note}<p class="fine-print" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
+      {#if note}<p class="fine-print" data-flaw={flaw} class:failed={isFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
     {/if}
   </div>
-  {#if marks.length > 0}<MarkSentences {marks} />{:else if hasNotes && !run?.isRunning}<MarkNotes {block} {at} />{/if}
+  {#if marks.length > 0}<MarkSentences {marks} />{:else if hasNotes}<MarkNotes {block} {at} />{/if}
 </div>
 
 <style>

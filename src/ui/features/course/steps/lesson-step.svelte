@@ -58,7 +58,7 @@
     const mayFold = step.checks.length > 0 && !view.isAtEnd && view.hasTerminal && !view.isOutputInText;
     if (isFinished || !mayFold || !view.hasResult) return;
     // A step can pass before its commands have run, and they're still worth running.
-    const hasRunAll = view.showsMarkNotes || view.keysIn(text).every((key) => view.runs.runOf(key));
+    const hasRunAll = view.keysIn(text).every((key) => view.runs.counts(key));
     if (!hasRunAll || view.commands.some(({ key }) => view.runs.isBusy(key))) return;
     isFinished = true;
     if (root?.contains(document.activeElement)) void tick().then(() => focusNext(root));

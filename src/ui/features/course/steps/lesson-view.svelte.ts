@@ -7,6 +7,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { fillPlaceholders } from '#code-blocks';
 import {
   commandsIn,
+  isTooEarly,
   readsGuess,
   stepAt,
   type Advice,
@@ -75,8 +76,8 @@ export class LessonView {
   isTimeBarWanted = $state(false);
   /** The index of the step whose result the learner has seen or asked for, or -1. */
   #revealedAt = $state(-1);
-  /** How many steps had passed when this view opened. */
-  #passedEarlier = $state(Infinity);
+  /** The furthest step that has been on screen since the cluster was last restored. */
+  #furthest = 0;
   readonly #passedTimes = new PassedTimes();
   /** The map item under the pointer or with the focus. */
   pointed = $state.raw<MapItem>();
@@ -92,12 +93,7 @@ export class LessonView {
     this.step = $derived(stepAt(this.lesson, this.at));
     this.#terms = $derived(termsOf(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
-    this.runs = new CommandRuns(
-      views,
-      open.session,
-      () => this.commands,
-      () => this.actions.showOutput(),
-    );
+    this.runs = new CommandRuns(views, open.session, this);
     this.actions = new StepActions(views, this);
     this.marks = new StepMarks(views, this);
     this.tasksLeft = $derived(this.#listTasksLeft());
@@ -106,7 +102,7 @@ export class LessonView {
     this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
-    $effect(() => void (this.isPrepared && (this.#passedEarlier = Math.min(this.#passedEarlier, this.now.step))));
+    $effect(() => void (this.#furthest = Math.min(Math.max(this.#furthest, this.at), this.now.step)));
     this.#passedTimes.follow(
       () => (this.isPrepared ? this.now.step + Number(this.now.yourTurn === 'passed') : undefined),
       () => views.lab.lab?.time.now ?? 0,
@@ -211,10 +207,9 @@ export class LessonView {
       this.keysIn(text.slice(0, before.act)).at(-1) === key &&
       !!step.act;
     const isDone = (task: StepTask): boolean =>
-      task === 'act'
-        ? this.isOpen && this.now.hasActed
-        : this.runs.runOf(task) !== undefined && (!this.runs.isBusy(task) || staysOpen(task));
-    const left = tasks.slice(tasks.findLastIndex(isDone) + 1).filter((task) => task !== 'guess');
+      task === 'act' ? this.isOpen && this.now.hasActed : this.runs.counts(task) && (!this.runs.isBusy(task) || staysOpen(task));
+    const lastDone = tasks.findLastIndex(isDone);
+    const left = tasks.filter((task, at) => task !== 'guess' && (at > lastDone || this.runs.needsRepeat(task)));
     return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
   }
 
@@ -285,18 +280,20 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** Whether to explain the output's highlights without showing that output, because commands can't run or a reload has discarded it. */
-  get showsMarkNotes(): boolean {
-    return this.mayRun ? this.isPassed && this.at < this.#passedEarlier : !this.needsGuess;
+  /** Returns what would be wrong with running a command now. */
+  mistiming(key: string): 'early' | 'late' | undefined {
+    const { step, session, commands } = this;
+    const command = commands.find((each) => each.key === key)?.block;
+    // `ready` can depend on the time.
+    void this.#views.lab.nowMs;
+    if (!step || !command || this.lesson.isPage) return undefined;
+    if (!this.isOpen) return this.at < this.#furthest && !session.isReady(command) ? 'late' : undefined;
+    const hasRun = (earlier: Command): boolean => commands.some((each) => each.block === earlier && this.runs.counts(each.key));
+    return isTooEarly(session, step, command, hasRun) ? 'early' : undefined;
   }
 
-  /** Whether the step's button, or a command that changes something, comes before this command and hasn't been done. */
-  isTooEarly(key: string): boolean {
-    const { step, now } = this;
-    if (!step || !this.isOpen || this.lesson.isPage) return false;
-    if (step.act && !now.hasActed && !now.isActing && this.keysIn(step.text.slice(step.before.act)).includes(key)) return true;
-    const keys = this.keysIn(step.text);
-    return keys.some((each, at) => at < keys.indexOf(key) && !this.runs.runOf(each) && this.session.coach.isChangeMissing(at));
+  showOutput(): void {
+    this.actions.showOutput();
   }
 
   get isOffPath(): boolean {

@@ -1,6 +1,5 @@
 <!--
-  Explains a command's marks when there's no output to show: in an answer key, in a read-only lesson, or after a reload. Each quotes the
-  marked text if it can.
+  Explains a command's marks when there's no output to show: in an answer key or a read-only lesson. Each quotes the marked text if it can.
 -->
 <script lang="ts">
   import { marksOf, type Command } from '#lessons';

@@ -29,7 +29,6 @@ interface ShownStep {
   readonly hidesRest: boolean;
   readonly isOutputInText: boolean;
   readonly isOffPath: boolean;
-  isTooEarly(key: string): boolean;
   text(template: Template, step: number): string;
   wholeText(template: Template, step: number): string | undefined;
   readonly actions: { showOutput(): void };
@@ -39,8 +38,8 @@ export class StepMarks {
   readonly #view: ShownStep;
   /** For each run of a command, the searches in its output, indexed by the mark's number. */
   readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
-  /** The step's state when each run began. */
-  readonly #starts = new WeakMap<ShellCommand, { readonly wasTooEarly: boolean; readonly wasOffPath: boolean }>();
+  /** Whether the learner was following the step's instructions when each run began. */
+  readonly #wasOffPath = new WeakMap<ShellCommand, boolean>();
   /** For each run, the numbers of the marks that have been announced. */
   readonly #announced = new WeakMap<ShellCommand, readonly number[]>();
   /** The marks whose text has appeared in the output. */
@@ -79,18 +78,15 @@ export class StepMarks {
   }
 
   /**
-   * Whether to hide a command's marks because their explanations may be false. That's the case if the command ran too early, or while the
-   * learner wasn't following the step's instructions. A watch that started too early gets its marks if it's still running once the
-   * earlier commands are done.
+   * Whether to hide a command's marks because their explanations may be false. That's the case if the command failed, or ran at the wrong
+   * time, or while the learner wasn't following the step's instructions.
    */
-  isWithheld(key: string): boolean {
-    const view = this.#view;
-    const run = view.runs.runOf(key);
+  #isWithheld(key: string): boolean {
+    const { runs, isOffPath } = this.#view;
+    const run = runs.runOf(key);
     if (!run) return false;
-    const start = this.#starts.get(run) ?? { wasTooEarly: view.isTooEarly(key), wasOffPath: view.isOffPath };
-    const wasTooEarly = start.wasTooEarly && (!run.isRunning || view.isTooEarly(key));
-    this.#starts.set(run, { ...start, wasTooEarly });
-    return wasTooEarly || (start.wasOffPath && view.isOffPath);
+    if (!this.#wasOffPath.has(run)) this.#wasOffPath.set(run, isOffPath);
+    return runs.flawOf(key) !== undefined || (this.#wasOffPath.get(run)! && isOffPath);
   }
 
   #list(): StepMark[] {
@@ -101,7 +97,7 @@ export class StepMarks {
       .toSorted((a, b) => place(a.block) - place(b.block))
       .flatMap((command) => marksOf(command.block.output).map((mark) => ({ ...command, mark })))
       .map(({ key, awaits, mark }, at) => {
-        const isHidden = this.isWithheld(key) || (hidesRest && awaits === 'guess');
+        const isHidden = this.#isWithheld(key) || (hidesRest && awaits === 'guess');
         return this.#search(mark, at + 1, key, isHidden ? undefined : runs.runOf(key));
       });
   }
