@@ -2,6 +2,7 @@
 // @covers src/lessons/content/path.ts
 import { FIND_THE_FAULT, lessonOf } from '#lessons';
 import { expect, test } from 'vitest';
+import { originOf } from '../../src/lessons/content/long-versions.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
 import { LANGUAGES } from '../../src/texts/languages.ts';
 import { lessonProblems } from './lessons.ts';
@@ -16,7 +17,11 @@ test('every lesson is in the path, and complete in every language of the page', 
 
 test.each(PATH.filter((id) => id !== FIND_THE_FAULT))('each prediction of %s has a review question', async (id) => {
   const { steps } = (await lessonOf(id))!;
-  expect(steps.filter(({ guess, review }) => guess && !review).map(({ title }) => title)).toEqual([]);
+  for (const [at, { guess, title }] of steps.entries()) {
+    const origin = originOf({ lesson: id, step: at + 1 });
+    const asked = origin.lesson === id ? steps[at]! : (await lessonOf(origin.lesson))!.steps[origin.step - 1]!;
+    if (guess) expect([asked.guess?.id, asked.review !== undefined], title).toEqual([guess.id, true]);
+  }
 });
 
 const STEP = '## A\n\n{{ etcd.leader }}\n\n```sh\nkubectl get pods\n```\n';

@@ -1,6 +1,5 @@
 /** Lessons as data: each stands in the path, and each language tells it with the same steps, commands and values of the cluster. */
 import { problemText, readLesson } from '#lessons';
-import { withSharedSteps } from '../../src/lessons/content/shared-steps.ts';
 import { LessonError } from '../../src/lessons/engine/file/lesson-error.ts';
 import { shownIn } from '../../src/lessons/engine/values.ts';
 import { allSteps, type Step } from '../../src/lessons/engine/file/lesson.ts';
@@ -26,25 +25,15 @@ function differences(step: Step, told: Step): string[] {
   return lacksText ? ['has no text'] : others;
 }
 
-/** Returns a lesson's text with its shared steps. `fileOf` gives a lesson's path in one language. */
-function wholeText(id: string, files: ReadonlyMap<string, string>, fileOf: (id: string) => string): string | undefined {
-  const ids = [...files.keys()].flatMap((file) => file.split(/[/.]/)).filter((each) => files.has(fileOf(each)));
-  return withSharedSteps(id, new Map(ids.map((each) => [each, files.get(fileOf(each))!])));
-}
-
 function problemsOf(id: string, files: ReadonlyMap<string, string>, languages: readonly string[], seed = 0): string[] {
   try {
-    const lesson = readLesson(
-      wholeText(id, files, (each) => `${each}/lesson.md`)!,
-      `${id}/lesson.md`,
-      seed,
-    );
+    const lesson = readLesson(files.get(`${id}/lesson.md`)!, `${id}/lesson.md`, seed);
     if (lesson.id !== id) return [`${id}/lesson.md calls itself "${lesson.id}"`];
     if (lesson.warnings.length > 0) return lesson.warnings.map(problemText);
     if (lesson.ownPart && lesson.ownPart !== lesson.part) return [`${id}/lesson.md names the unknown part "${lesson.ownPart}"`];
     const problems = languages.flatMap((language) => {
       const file = `${language}/${id}.md`;
-      const text = wholeText(id, files, (each) => `${language}/${each}.md`);
+      const text = files.get(file);
       if (text === undefined) return `${file} is missing`;
       const steps = allSteps(translateLesson(lesson, text, file));
       return steps.flatMap((told, at) => differences(allSteps(lesson)[at]!, told).map((said) => `${file}: step ${at + 1} ${said}`));

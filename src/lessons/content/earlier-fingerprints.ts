@@ -13,6 +13,15 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'deployments-and-rollbacks': [2565153475],
   // The earlier incident could begin before the first restart.
   'controllers-keep-restarting': [898758226, 2835644507, 3975004511],
+  // The earlier setup installed no add-ons, so those attempts list only CoreDNS.
+  'tour-lost-control-plane': [1729730655],
+  // The earlier setup left all three leaders on the first node.
+  'tour-replicas': [2312840626],
+  // The earlier buttons powered off a follower, and wrote no results to a file.
+  'tour-quorum': [497283331],
+  'tour-odd-numbers': [155119758],
+  // The earlier step had no guess.
+  'tour-test': [4212246564],
 
   // These have the same setup and the same IDs, but other conditions.
   'allow-one-client': [2416398155, 2163351181, 1965732816],

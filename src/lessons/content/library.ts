@@ -6,7 +6,6 @@ import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
 import { translateHead, translateLesson } from '../engine/file/translate.ts';
 import { textForRelease } from './earlier-releases.ts';
 import { PATH } from './path.ts';
-import { withSharedSteps } from './shared-steps.ts';
 
 /** Languages other than English, and their folders. */
 const translations: Readonly<Record<string, () => Promise<ReadonlyMap<string, string>>>> = {
@@ -36,7 +35,7 @@ export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[
   });
 }
 
-/** Returns a lesson's file as it's written, without the steps that it takes from another lesson. */
+/** Returns a lesson's file as it's written. */
 export async function lessonFileText(id: string, language: string): Promise<string> {
   return (await translations[language]?.())?.get(id) ?? (await englishTexts()).get(id) ?? '';
 }
@@ -44,10 +43,10 @@ export async function lessonFileText(id: string, language: string): Promise<stri
 /** Loads a lesson for a seed and a Kubernetes release. Returns undefined for an unknown ID. */
 export async function lessonOf(id: string, language = 'en', seed = 0, release?: string): Promise<Lesson | undefined> {
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
-  const text = withSharedSteps(id, texts);
+  const text = texts.get(id);
   if (text === undefined) return undefined;
   const written = readLesson(textForRelease(text, id, release), fileOf(id), seed);
   const lesson = { ...written, cluster: withCurrentVersion(written.cluster) };
-  const translation = others && withSharedSteps(id, others);
+  const translation = others?.get(id);
   return translation === undefined ? lesson : translateLesson(lesson, textForRelease(translation, id, release), fileOf(id, language));
 }

@@ -1,4 +1,4 @@
-/** The expression variables that come from the session instead of the cluster: `seed`, `ticked`, `drillTrials` and `guess`. */
+/** The expression variables that come from the session instead of the cluster, such as `seed`, `ticked` and `guess`. */
 import type { Command, Lesson, Template } from './file/lesson.ts';
 import type { PassedStep, SessionOptions } from './session-state.ts';
 import type { StepRun } from './step-run.ts';
@@ -26,6 +26,7 @@ export function sessionValue(name: string, { lesson, seed = 0 }: SessionOptions,
   if (name === 'seed') return seed;
   if (name === 'ticked') return tickedIn(run);
   if (name === 'drillTrials') return run.drillTrials;
+  if (name === 'trialsSoFar') return run.trialsSoFar;
   return name === 'guess' ? guessesIn(lesson, passed, run) : undefined;
 }
 

@@ -96,7 +96,7 @@ export class LessonSession {
       act: () => this.act(),
       guess: (answer) => this.guess(answer),
       rebuild: (spec) => this.#rebuild(spec),
-      drill: (actions) => this.runDrill(actions),
+      drill: (actions) => this.#runDrill(actions),
       onChange: () => options.onChange(),
     });
     this.life = new SessionLife(options.lesson.id, options.lab.time);
@@ -128,12 +128,28 @@ export class LessonSession {
     return finding && { ...explanationOf(finding, check, finding.values, language), isInterim: isInterim(finding, check, finding.values) };
   }
 
-  /** Runs a `drill` action. The page replaces it with a function that also shows the drill, and reports its end with `noteDrill`. */
-  runDrill = async (actions: readonly DrillAction[]): Promise<void> => this.noteDrill((await this.#options.lab.drill({ actions })).trials);
+  /** Runs a `drill` action and shows its report. The page sets it, and tells the session about the end with `noteDrill`. */
+  showDrill: ((actions: readonly DrillAction[]) => Promise<void>) | undefined;
+
+  /** A report would give away a step's answer, so a step with a guess shows the trials in its own way. */
+  async #runDrill(actions: readonly DrillAction[]): Promise<void> {
+    if (this.showDrill && !this.#step?.guess) return this.showDrill(actions);
+    const run = this.#run;
+    const { trials } = await this.#options.lab.drill({
+      actions,
+      onProgress: (progress) => {
+        if (progress.trials.length === run.trialsSoFar.length) return;
+        run.trialsSoFar = progress.trials;
+        this.#options.onChange();
+      },
+    });
+    if (run === this.#run) this.noteDrill(trials);
+  }
 
   /** Called when a drill of this lesson's cluster has finished. */
   noteDrill(trials: readonly DrillTrial[]): void {
     this.#run.drillTrials = trials;
+    this.#run.trialsSoFar = trials;
     this.#scheduleEvaluation();
   }
 

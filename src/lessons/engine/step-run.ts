@@ -25,6 +25,8 @@ export class StepRun {
   isAttempted: boolean;
   /** The trials of the last drill that finished in this step. */
   drillTrials: readonly DrillTrial[] = [];
+  /** The finished trials of this step's latest drill, which may still be running. */
+  trialsSoFar: readonly DrillTrial[] = [];
   /** When the learner's last two attempts ended, in seconds since the step began. */
   #attempts = { previous: -Infinity, last: -Infinity };
 

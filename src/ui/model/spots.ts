@@ -17,6 +17,13 @@ export interface Spot {
   readonly emphasis?: SpotLook;
 }
 
+/** A result that is drawn on a machine. */
+export interface MachineResult {
+  readonly machine: string;
+  readonly text: string;
+  readonly isBad: boolean;
+}
+
 /** A machine, or a component or pod on one. A tile such as the load balancer's is both a machine and a component. */
 export interface MapItem {
   readonly machine: string;

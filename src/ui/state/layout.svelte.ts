@@ -21,6 +21,8 @@ export class Layout {
 
   /** Whether the page shows only one tab at a time: the lesson, the view or the terminal. */
   readonly isCompact: boolean;
+  /** Whether a compact page's lesson tab also shows the view. A step that is about output needs the room for that. */
+  readonly hasPictureInStep: boolean;
   /** Whether the page is so short that whatever isn't essential starts collapsed. */
   readonly isShort = $derived(this.#heightPx < SHORT_PX);
   readonly hasRoomForPanel = $derived(this.#widthPx >= SIDE_PANEL_PX);
@@ -39,6 +41,7 @@ export class Layout {
     const least = FULL_LAYOUT_PX[isEmbedded ? 'embedded' : 'whole'];
     this.resize(widthPx, heightPx);
     this.isCompact = $derived(this.#widthPx < least.width || this.#heightPx < least.height);
+    this.hasPictureInStep = $derived(this.isCompact && !isEmbedded && this.#stepLarge === 'scene');
   }
 
   /** Records the page's size, as its container queries see it. */

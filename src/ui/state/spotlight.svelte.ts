@@ -8,7 +8,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { SceneDetail } from '#lessons';
 import type { PodObject } from '#diagnoses';
 import { TILE_DETAILS, type StepPicture } from '../model/step-picture.ts';
-import { matchesTarget, spotOn, type ItemSpot, type MachineNames, type MapItem, type Spot } from '../model/spots.ts';
+import { matchesTarget, spotOn, type ItemSpot, type MachineNames, type MachineResult, type MapItem, type Spot } from '../model/spots.ts';
 import type { Beat } from '../model/trace/beats/beat.ts';
 import type { RequestTrace } from './lab/request-trace.svelte.ts';
 import type { DrawnCluster } from './lab/shown-picture.svelte.ts';
@@ -32,12 +32,21 @@ interface ReplayedBeat {
   rewind(pods: readonly PodObject[]): readonly PodObject[];
 }
 
+interface Stepping {
+  readonly index: number;
+  readonly length: number;
+  go(index: number): void;
+}
+
 export class Spotlight {
   /** What the step on screen draws. It's undefined outside a lesson. */
   picture = $state.raw<StepPicture | undefined>(undefined);
   /** Whether the learner has asked for every part and detail. Another step turns it off. */
   isAllShown = $state(false);
   step = $state.raw<readonly Spot[]>([]);
+  results = $state.raw<readonly MachineResult[]>([]);
+  /** The open replay's position, which a lesson's main button moves too. */
+  playback = $state.raw<Stepping | undefined>(undefined);
   /** The current beat's spots, which replace the step's. It's undefined while no replay is open. */
   beat = $state.raw<readonly Spot[] | undefined>(undefined);
   replayed = $state.raw<ReplayedBeat | undefined>(undefined);
@@ -98,6 +107,14 @@ export class Spotlight {
     const key = Symbol(target);
     untrack(() => this.#pointed.set(key, target));
     return () => this.#pointed.delete(key);
+  }
+
+  /** Offers a replay's position until the returned function is called. */
+  offerPlayback(playback: Stepping): () => void {
+    this.playback = playback;
+    return () => {
+      if (this.playback === playback) this.playback = undefined;
+    };
   }
 
   isNoteDrawn({ target, note }: Spot): boolean {

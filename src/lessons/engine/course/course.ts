@@ -197,9 +197,9 @@ export class Course implements Lessons {
     );
   }
 
-  /** Opens a lesson that the learner has clicked. Unlike `open`, it resumes an unfinished "Your turn" instead of starting over. */
+  /** Opens a lesson that the learner has clicked. Unlike `open`, it shows a finished lesson's end instead of starting over. */
   choose(id: string): Promise<void> {
-    return this.#begin(() => this.#openings.resume(id, 'after-your-turn'), 'new');
+    return this.#begin(() => this.#openings.resume(id, 'with-next-variant'), 'new');
   }
 
   /** Opens a lesson where the learner left off. If `showsEnd` is false, a finished lesson without a stored cluster starts over instead. */

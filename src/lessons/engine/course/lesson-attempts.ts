@@ -18,9 +18,10 @@ export interface Opening extends Attempt {
 }
 
 /**
- * When a lesson starts over instead of resuming: once its guided steps are done, once its final "Your turn" exercise is done too, or never.
+ * When a lesson starts over instead of resuming: once its guided steps are done, or never. With `with-next-variant`, only a lesson with
+ * variants does, once its final "Your turn" exercise is done too.
  */
-export type StartsOver = 'after-steps' | 'after-your-turn' | 'never';
+export type StartsOver = 'after-steps' | 'with-next-variant' | 'never';
 
 interface LessonSource {
   readonly attempts: Attempts;
@@ -95,9 +96,8 @@ export class LessonAttempts {
     // Compare with the saved progress only for the main attempt. An embedded frame's separate attempt isn't tracked there.
     const further = stored?.head.key === `lesson/${id}` && kept && isFurther(kept, stored) ? latest : undefined;
     if (!stored || (further && further.seed !== stored.head.seed)) {
-      const isAtYourTurn =
-        keepsAttempts && startsOver === 'after-your-turn' && kept?.isDone && !kept.yourTurn && (await this.source.lesson(id, 0)).yourTurn;
-      const opening = await this.replay(id, step, showsEnd || Boolean(isAtYourTurn));
+      const staysAtEnd = startsOver === 'with-next-variant' && kept?.isDone === true && !(await this.source.lesson(id, 0)).variant;
+      const opening = await this.replay(id, step, showsEnd || staysAtEnd);
       return { ...opening, loss: keepsAttempts && step === undefined && opening.from.step > 0 ? 'gone' : undefined };
     }
     const { head, state } = stored;
@@ -115,7 +115,8 @@ export class LessonAttempts {
     const hasChanged = lacksStep || !matchesFingerprint(lesson, head.fingerprint);
     if (hasChanged || !matchesVersion(stored.snapshot.state.spec, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
-    const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
+    const isDone = !lesson.yourTurn || typeof yourTurn === 'object';
+    const isOver = { 'after-steps': true, 'with-next-variant': isDone && lesson.variant !== undefined, never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // Take the wrong answers and hints from the saved progress, which is written sooner than the cluster and may have one more.
     const { refused, hints } = latest?.seed === head.seed ? latest : {};

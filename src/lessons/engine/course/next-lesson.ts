@@ -1,5 +1,4 @@
 /** Groups the lessons into tracks, and picks the lesson that a learner should take next. */
-import { shortVersionOf } from '../../content/shared-steps.ts';
 import { PARTS, type LessonHead, type Part } from '../file/lesson.ts';
 
 /** The learning tracks. The first is the default. */
@@ -13,16 +12,9 @@ export const trackOf = (part: Part): Track => TRACKS.find((track) => track === p
 export const coreLessons = (heads: readonly LessonHead[]): LessonHead[] =>
   PARTS.flatMap((part) => heads.filter((head) => head.part === part && head.core).sort((a, b) => a.core! - b.core!));
 
-/**
- * The first lesson after `id` that isn't done. Its own track's core lessons come first, then the other tracks', then the advanced ones. A
- * lesson whose short version is done moves to the end of its track, so that new material comes first.
- */
+/** The first lesson after `id` that isn't done. Its own track's core lessons come first, then the other tracks', then the advanced ones. */
 export function lessonAfter(heads: readonly LessonHead[], id: string | undefined, isDone: (id: string) => boolean): LessonHead | undefined {
-  function rankOf(head: LessonHead): number {
-    const short = shortVersionOf(head.id);
-    return 2 * TRACKS.indexOf(trackOf(head.part)) + Number(short !== undefined && isDone(short));
-  }
-  const core = coreLessons(heads).sort((a, b) => rankOf(a) - rankOf(b));
+  const core = coreLessons(heads);
   const ordered = [...core.slice(core.findIndex((head) => head.id === id) + 1), ...core];
   const track = trackOf((heads.find((head) => head.id === id) ?? core[0])?.part ?? PARTS[0]);
   const own = ordered.filter(({ part }) => trackOf(part) === track);

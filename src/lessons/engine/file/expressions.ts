@@ -20,6 +20,7 @@ const FACTS = [
   'gone',
   'faults',
   'drillTrials',
+  'trialsSoFar',
   'before',
   'guess',
   'seconds',

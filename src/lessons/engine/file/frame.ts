@@ -1,11 +1,12 @@
 /** Reads the front matter fields for a lesson's introduction and recap (its "frame"). Also reads a step's `scene` block. */
+import { RESOURCES } from '../resources.ts';
 import { readLine } from './markdown/inlines.ts';
 import { COMPETENCIES, DOMAINS } from './curriculum.ts';
 import { readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import { asText, readDetail } from './front-matter.ts';
 import { REPLAYS, SCENE_DETAILS, SCENES, type Frame, type Inline, type Scene } from './lesson.ts';
-import { readFocus, readParts } from './targets.ts';
+import { readFocus, readParts, readReveals } from './targets.ts';
 import { readVisitors } from './visitors.ts';
 
 /** The front matter fields that a translation also provides. */
@@ -13,6 +14,7 @@ export const FRAME_TEXTS = ['objectives', 'remember', 'terms'] as const;
 export const FRAME = [...FRAME_TEXTS, 'domain', 'competencies', 'docs', 'author'] as const;
 
 const SCENE_TEMPLATES = ['node', 'pod', 'service', 'workload', 'file', 'command'] as const;
+const SCENE_FIELDS = ['replay', 'focus', 'parts', 'reveals', 'details', 'key', 'field', 'list', 'visitors', 'availability'] as const;
 const HTTPS_URL = /^https:\/\/[^\s"<>]+$/;
 
 type Fields = Partial<Record<(typeof FRAME)[number], Field>>;
@@ -51,22 +53,28 @@ export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }
     replay,
     focus,
     parts,
+    reveals,
     details,
+    list,
     key,
     field: path,
     visitors,
     availability,
     ...names
-  } = field.fields('show', 'large', ...SCENE_TEMPLATES, 'replay', 'focus', 'parts', 'details', 'key', 'field', 'visitors', 'availability');
+  } = field.fields('show', 'large', ...SCENE_TEMPLATES, ...SCENE_FIELDS);
   if (names.command && replay?.text() !== 'beats') names.command.fail('`command` needs `replay: beats`');
   if (path && !key) path.fail('`field` needs a `key`');
   if (key && replay) key.fail('a step opens either a `key` or a `replay`');
+  if (list && (key ?? replay)) list.fail('a step opens only one of a `list`, a `key` and a `replay`');
   const shown = show?.oneOf(SCENES) ?? lessonScene.show;
+  const drawn = parts ? readParts(parts) : lessonScene.parts;
   return {
     ...(shown === lessonScene.show ? lessonScene : { show: shown, ...(lessonScene.details && { details: lessonScene.details }) }),
     ...Object.fromEntries(Object.entries(names).map(([name, value]) => [name, readTemplate(value.text(), value.place)])),
     ...(focus && { focus: readFocus(focus) }),
-    ...(parts && { parts: readParts(parts) }),
+    ...(parts && { parts: drawn }),
+    ...(reveals && { reveals: readReveals(reveals, drawn) }),
+    ...(list && { list: list.oneOf([...RESOURCES.keys()]) }),
     ...(details && { details: (details.isList ? details.list() : [details]).map((each) => each.oneOf(SCENE_DETAILS)) }),
     ...(key && { etcd: { key: key.text(), field: path?.text() } }),
     ...(large && { large: large.oneOf(['terminal', 'scene'] as const) }),

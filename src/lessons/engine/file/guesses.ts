@@ -48,7 +48,10 @@ export function shownChoices(guess: Extract<Guess, { choices: unknown }>, seed: 
 
 /** Reads a step's `guess` block. */
 export function readGuess(field: Field): Guess {
-  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth', 'ordered', 'hides-rest', 'map');
+  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth', 'ordered', 'hides-rest', 'map', 'checklist');
+  const isChecklist = fields.checklist?.flag() ?? false;
+  if (isChecklist && (!fields.rows || fields.map || fields.choices?.entries().length !== 2))
+    fields.checklist!.fail('a checklist has `rows`, two `choices` and no `map`');
   if (fields.map && (!fields.choices || fields.order))
     fields.map.fail('only a single choice or rows of choices can be answered on the map');
   if (fields.ordered && (!fields.choices || fields.rows || fields.order))
@@ -65,7 +68,7 @@ export function readGuess(field: Field): Guess {
       const parts = row.fields('says', 'truth');
       return { id, says: line(row.need(parts, 'says')), truth: readCorrectChoice(row.need(parts, 'truth'), choices) };
     });
-    return { ...common, kind: 'rows', choices, rows };
+    return { ...common, kind: 'rows', choices, rows, ...(isChecklist && { isChecklist }) };
   }
   if (fields.order) {
     const choices = readChoices(need('choices'));

@@ -153,7 +153,13 @@ export type Guess = {
   readonly hidesRest?: true;
 } & (
   | { readonly kind: 'one'; readonly choices: readonly Choice[]; readonly isOrdered?: true; readonly truth: Template }
-  | { readonly kind: 'rows'; readonly choices: readonly Choice[]; readonly rows: readonly (Choice & { readonly truth: Template })[] }
+  | {
+      readonly kind: 'rows';
+      readonly choices: readonly Choice[];
+      readonly rows: readonly (Choice & { readonly truth: Template })[];
+      /** Each row's ID is a machine, which the learner marks to give it the first choice. The others get the second. */
+      readonly isChecklist?: true;
+    }
   | { readonly kind: 'order'; readonly choices: readonly Choice[]; readonly truth: readonly string[] }
   | { readonly kind: 'number'; readonly unit: string; readonly within: number; readonly truth: Template }
   | { readonly kind: 'text'; readonly truth: Template }
@@ -216,6 +222,8 @@ export interface Scene {
   readonly focus?: readonly Target[];
   /** The components and pods that the Cluster scene draws. These targets have no values. */
   readonly parts?: readonly Target[] | 'all';
+  /** The `parts` that are left out until the step's answer is locked. */
+  readonly reveals?: readonly string[];
   /** What the Cluster scene adds to its tiles. */
   readonly details?: readonly SceneDetail[];
   /** The Service that gets visitors from this step on. */
@@ -230,6 +238,8 @@ export interface Scene {
   readonly command?: Template;
   /** A key that opens in the etcd view when the step passes, and the path of the field to show first, such as `spec.podCIDR`. */
   readonly etcd?: { readonly key: string; readonly field: string | undefined };
+  /** The plural of the resource whose list opens in the dashboard when the step passes. */
+  readonly list?: string;
 }
 
 export interface Step {

@@ -54,6 +54,14 @@ export function readParts(field: Field): Target[] | 'all' {
   return parts;
 }
 
+/** Reads a scene's `reveals`, which are among its `parts`. */
+export function readReveals(field: Field, parts: readonly Target[] | 'all' | undefined): string[] {
+  const drawn = typeof parts === 'object' ? parts.map(({ target }) => outlineOf(target)) : [];
+  const names = (field.isList ? field.list() : [field]).map((each) => each.text());
+  const missing = names.find((name) => !drawn.includes(name));
+  return missing === undefined ? names : field.fail(`"${missing}" isn't in the step's \`parts\``);
+}
+
 function readNote(field: Field): Template {
   const note = readTemplate(field.text(), field.place);
   if (outlineOf(note).length > NOTE_LENGTH_MAX) warn(field.place, `a note should have at most ${NOTE_LENGTH_MAX} characters`);

@@ -1,5 +1,5 @@
 /** Spaced repetition: keeps a card for each question that the learner answered wrongly, with the time at which it's asked again. */
-import { originOf } from '../../content/shared-steps.ts';
+import { originOf } from '../../content/long-versions.ts';
 import { isOwnLesson } from '../course/course-options.ts';
 import { FIND_THE_FAULT } from '../course/progress-of.ts';
 import type { QuestionTexts, ReviewCard } from '../progress/cards.ts';
@@ -26,7 +26,7 @@ const missedSteps = (progress: LessonProgress): number[] =>
     !isSkipped && !isDisturbed && outcomes.some(({ said, isRight }) => said !== '' && !isRight) ? [at] : [],
   );
 
-/** A step that two lessons share has one card. */
+/** A prediction that two lessons ask for has one card. */
 function stepKey(id: string, at: number): string {
   const { lesson, step } = originOf({ lesson: id, step: at + 1 });
   return `lesson/${lesson}/${step}`;

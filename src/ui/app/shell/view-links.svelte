@@ -23,11 +23,12 @@
   /** In an exam, Files is all that the lab has. */
   const titleOf = (place: MainPlace): string => texts[place === 'lab' && learning.isExam ? 'files' : place];
 
-  /** In a lesson or task, Lab shows its cluster. If that is showing already, the learner is looking for their own. */
+  /** Lab leaves a lesson. In a task, it shows the task's cluster, and if that is showing already, the learner is looking for their own. */
   async function choose(place: MainPlace): Promise<void> {
-    if (place !== 'lab' || !learning.session || learning.isExam || !router.isAtLabHome) return router.choose(place);
-    const { offerOwnCluster } = await lab.notices.untilLoaded(() => import('../../state/course/leave-task.ts'));
-    await offerOwnCluster(views);
+    const leavesTask = learning.task !== undefined && !learning.isExam && router.isAtLabHome && !layout.isCompact;
+    if (place !== 'lab' || !(learning.lesson || leavesTask)) return router.choose(place);
+    const { leaveLesson, offerOwnCluster } = await lab.notices.untilLoaded(() => import('../../state/course/leave-task.ts'));
+    await (learning.lesson ? leaveLesson(views) : offerOwnCluster(views));
   }
 
   /** The views that Lab doesn't open by itself. */
@@ -41,7 +42,7 @@
   );
   const items = $derived(
     [
-      places.map((place) => ({ title: titleOf(place), onChoose: () => router.choose(place) })),
+      places.map((place) => ({ title: titleOf(place), onChoose: () => choose(place) })),
       otherViews.map((view) => ({ title: texts[view], onChoose: () => router.go(view) })),
       actions,
     ].flatMap((group) => group.map((item, at) => ({ ...item, startsGroup: at === 0 }))),

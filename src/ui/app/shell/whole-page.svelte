@@ -74,6 +74,7 @@
   class:on-path={isOnPath}
   class:tabbed={layout.isCompact}
   data-tab={layout.isCompact ? layout.tabAmong(tabs) : undefined}
+  class:pictured={layout.hasPictureInStep && hasLab && layout.tabAmong(tabs) === 'lesson' && !layout.isEditorInFront}
   class:large-terminal={hasStrip || (!hasView && hasTerminal)}
   class:in-lesson={isLearning && learning.lesson}
   class:reads-below-editor={layout.isEditorInFront && layout.isReadingStep}

@@ -60,10 +60,18 @@ export async function mayLeaveTask(views: Views): Promise<boolean> {
   return task.isExam ? mayStop(await course!.exam.clusters.busyTasks()) : mayLeaveByHistory(views);
 }
 
-/** Offers to leave the open lesson or task for the learner's own cluster. */
+/** Leaves the open lesson for the Lab. Its attempt is stored, so it asks only if work would be lost. Resolves to whether it has left. */
+export async function leaveLesson(views: Views): Promise<boolean> {
+  await views.terminals.front?.untilLineStarts();
+  if (!(await mayLeaveByHistory(views))) return false;
+  await views.learning.course?.close();
+  views.router.choose('lab');
+  return true;
+}
+
+/** Offers to leave the open task for the learner's own cluster. */
 export async function offerOwnCluster(views: Views): Promise<void> {
   const { title, means, act } = savingTexts().toOwn;
   if ((await ask({ title, lines: [means], answers: [{ id: 'leave', label: act }] })) === '' || !(await mayLeaveTask(views))) return;
-  const { task, course } = views.learning;
-  await (task ? course?.practice.close() : course?.close());
+  await views.learning.course?.practice.close();
 }

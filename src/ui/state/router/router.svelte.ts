@@ -243,7 +243,9 @@ export class Router {
 
   openReplay(replay: ReplayChoice): void {
     const { scene } = this.#latest;
+    const staysInStep = playsOnMap(replay) && this.#layout.hasPictureInStep && this.#layout.isLessonShown;
     this.showScene(playsOnMap(replay) ? { ...scene, show: 'cluster' } : scene);
+    if (staysInStep) this.#layout.show({ lesson: true });
     this.adjust({ replay, ...(playsOnMap(replay) && { panel: undefined, selection: undefined }) });
   }
 

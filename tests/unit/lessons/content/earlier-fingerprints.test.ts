@@ -4,6 +4,7 @@ import { allSteps, lessonOf, taskOf, type Lesson, type Task } from '#lessons';
 import { UNVERSIONED } from '#releases';
 import { EARLIER_FINGERPRINTS } from '../../../../src/lessons/content/earlier-fingerprints.ts';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
+import chapter from '../../../fixtures/old-data/8fb97c653-fingerprints.json';
 import later from '../../../fixtures/old-data/9e5ca02b8-fingerprints.json';
 import earlier from '../../../fixtures/old-data/a01ce7ec-fingerprints.json';
 import unversioned from './released-fingerprints.json';
@@ -63,6 +64,7 @@ describe.each([
   ['tasks', 'a01ce7ec', earlier],
   ['lessons', '9e5ca02b8', later],
   ['tasks', '9e5ca02b8', later],
+  ['lessons', '8fb97c653', { ...chapter, tasks: {} }],
 ] as const)('the %s of %s', (kind, _commit, released) => {
   const read = kind === 'lessons' ? lessonOf : taskOf;
   const files: Readonly<Record<string, readonly ReleasedVariant[]>> = released[kind];

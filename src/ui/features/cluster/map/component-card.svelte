@@ -6,7 +6,7 @@
   import { componentLabel, shortName } from '#diagnoses';
   import { electionLease } from '../../../model/leases.ts';
   import { isSame } from '../../../state/router/route.ts';
-  import { componentDisplay, isOff } from './component-display.ts';
+  import { componentDisplay, hidesRole, isOff } from './component-display.ts';
   import { getDrawing } from './drawing.ts';
   import { LOOPS } from './drawn-parts.ts';
   import Tile from './tile.svelte';
@@ -15,8 +15,9 @@
   const drawing = getDrawing();
   const { component: shown, style, acts, isDisplaced, kind } = $derived(componentDisplay(machine, name));
   const label = $derived(componentLabel(shown));
+  const isAlone = $derived(acts && !isDisplaced && hidesRole(drawing, name));
   /** A tile doesn't say that it's running, or that it's off along with its machine. */
-  const isPlain = $derived(isOff(machine) || (style.tone === 'serving' && label === style.label));
+  const isPlain = $derived(isOff(machine) || isAlone || (style.tone === 'serving' && label === style.label));
   const stateMark = $derived(isPlain ? '' : style.mark);
   const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
   // Show the Lease even after its holder has died, because the standbys are waiting for it to expire.
@@ -45,7 +46,7 @@
   names={[longNames[name] ?? shortName(name), shortName(name)]}
   {states}
   spoken={timer ? `${label} · ${timer}` : label}
-  mark={acts ? 'Crown' : stateMark}
+  mark={acts && !isAlone ? 'Crown' : stateMark}
   usual={LOOPS.includes(name) ? [stateTexts().active, stateTexts().standby] : undefined}
   isQuiet={shown.leader === false}
   title={timer && texts.lease}

@@ -1,9 +1,10 @@
 /** Derives the state that the map shows for a component. If the machine is off, frozen or stuck, so is the component. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { mapTexts } from '#texts/en/map.ts';
-import { componentOf, displacedBy, isActiveLeader, isHost, stateStyle } from '#diagnoses';
+import { componentOf, displacedBy, drawnComponents, isActiveLeader, isHost, stateStyle } from '#diagnoses';
 import { kindOf, lookOf, type ComponentKind } from '../../../components/component-kinds.ts';
 import type { ItemSpot } from '../../../model/spots.ts';
+import type { Drawing } from './drawing.ts';
 
 /** Whether a machine has no power. Its card says so once, and its tiles don't repeat it. */
 export const isOff = ({ state }: MachineInfo): boolean => state === 'off' || state === 'down';
@@ -29,6 +30,12 @@ export function componentDisplay(machine: MachineInfo, name: string): ComponentD
   const acts = isActiveLeader(component);
   const isDisplaced = acts && displacedBy(component) !== '';
   return { component, style: stateStyle(component.state), acts, isDisplaced, kind, hue: lookOf(kind).hue };
+}
+
+/** Whether to leave out a component's role. The only instance is always the leader, which a lesson's simplified picture doesn't mention. */
+export function hidesRole({ cluster, spotlight }: Drawing, name: string): boolean {
+  if (spotlight.parts === undefined || spotlight.shows('leases') || spotlight.shows('terms')) return false;
+  return [...cluster.machines.values()].filter((machine) => drawnComponents(machine, cluster.spec?.topology).includes(name)).length === 1;
 }
 
 /** Whether etcd no longer lists a machine's member, and that member isn't running or starting. */

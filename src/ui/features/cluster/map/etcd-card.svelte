@@ -6,7 +6,7 @@
   import type { IconName } from '../../../components/icons.ts';
   import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
-  import { componentDisplay, isOff } from './component-display.ts';
+  import { componentDisplay, hidesRole, isOff } from './component-display.ts';
   import { getDrawing } from './drawing.ts';
   import LogCells from './log-cells.svelte';
   import Tile from './tile.svelte';
@@ -33,8 +33,10 @@
   const texts = $derived(mapTexts().parts);
   const selection = $derived({ kind: 'component', machine: machine.name, component: 'etcd' } as const);
   const hasTerms = $derived(drawing.spotlight.shows('terms') || isSame(drawing.live?.router.selection, selection));
+  const isAlone = $derived(role === 'leader' && !hasTerms && hidesRole(drawing, 'etcd'));
   const { mark, label } = $derived.by((): { mark: IconName | ''; label: string } => {
     if (isRemoved) return { mark: 'Minus', label: texts.removed };
+    if (isAlone) return { mark: '', label: style.label };
     if (!role) return { mark: isOff(machine) ? '' : style.mark, label: style.label };
     // Outside a replay, a member that campaigns in vain is best described by what it lacks.
     if (role.endsWith('candidate') && !hasTerms && !drawing.spotlight.replayed) return { mark: 'CircleDashed', label: texts.noLeader };
@@ -48,7 +50,7 @@
     return hasTerms || progress.isBehind ? progress.label : undefined;
   });
   const states = $derived.by(() => {
-    if (isOff(machine) && !isRemoved) return [];
+    if ((isOff(machine) && !isRemoved) || (isAlone && !detail)) return [];
     return detail ? [`${label} · ${detail}`, isUnsafe ? detail : label] : [label];
   });
   const boxName = $derived(`etcd/${machine.name}`);

@@ -31,6 +31,7 @@
   const { lab, router, learning, spotlight } = views;
   const loadHeadline = () => import('./cluster-headline.svelte');
   const loadArrows = () => import('./beats/beat-arrows.svelte');
+  const loadResults = () => import('./machine-results.svelte');
   const boxes = new Boxes();
   const zoom = new Zoom();
   const subjects = $derived.by(steady(() => podSubjects(views)));
@@ -117,6 +118,7 @@
           />
         {/if}
         <TrafficHost {boxes} />
+        {#if spotlight.results.length > 0}<Lazy load={loadResults} props={{ results: spotlight.results, boxes }} />{/if}
         {#if spotlight.replayed}
           {@const { arrows, actor } = spotlight.replayed.beat}
           <Lazy load={loadArrows} props={{ arrows, inView: actor.target }} />

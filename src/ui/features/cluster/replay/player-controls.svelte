@@ -9,10 +9,11 @@
   import Icon from '../../../components/icon.svelte';
 
   const { recording, playback }: { recording: Recording; playback: Playback } = $props();
-  const { learning } = getViews();
+  const { learning, spotlight } = getViews();
   const texts = $derived(replayTexts().player);
   let next = $state<HTMLElement>();
 
+  $effect(() => spotlight.offerPlayback(playback));
   // Focus Next, but not if a lesson opened the replay by itself: its Continue button then keeps the focus.
   onMount(() => {
     if (!learning.lesson || document.activeElement === document.body) next?.focus({ preventScroll: true });

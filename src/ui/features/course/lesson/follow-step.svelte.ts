@@ -3,13 +3,15 @@ import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import type { Views } from '../../../state/context.ts';
 import type { LessonView } from '../steps/lesson-view.svelte.ts';
-import { isOwnLesson } from '#lessons';
+import { isOwnLesson, type Template } from '#lessons';
+import { learnTexts } from '#texts/en/learn.ts';
 import { isView } from '../../../state/named-panels.ts';
 import { steady } from '../../../state/updates/steady.ts';
 import { followDrill } from './follow-drill.svelte.ts';
 import { stepPicture } from './step-picture.ts';
 import { replayOf } from '../../../state/router/route.ts';
-import { hidesVisitors, needsTerminal, showsVisitors, stepScene } from './step-scene.ts';
+import { evidenceOf, hidesVisitors, needsTerminal, showsVisitors, stepScene } from './step-scene.ts';
+import { checklistOf, markedSpots, rowResults } from './step-results.ts';
 import { stepSpots } from './step-spots.ts';
 
 /**
@@ -42,7 +44,7 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
   return named.every(([, value]) => value !== undefined);
 }
 
-/** Opens the step's replay, or its key in the etcd view, once the learner has passed the step and run its commands. */
+/** Opens the step's replay, its key in the etcd view or its list in the dashboard, once the learner has passed the step and run its commands. */
 function followReplay({ router, layout, parameters }: Views, view: LessonView): void {
   // Open a replay only if a person is using the page. It pauses the cluster, so a script that plays the lesson would hang.
   let isLearnerHere = false;
@@ -58,15 +60,16 @@ function followReplay({ router, layout, parameters }: Views, view: LessonView): 
   });
   $effect(() => {
     const of = view.step?.scene?.replay;
-    const etcdKey = view.step?.scene?.etcd?.key;
+    const evidence = evidenceOf(view.step?.scene);
+    const hasPicture = !layout.isCompact || layout.hasPictureInStep;
     const isDue = (): boolean =>
       awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key));
     if (!view.isPassed) awaitedAt = view.at;
-    else if (etcdKey && isDue()) {
+    else if (evidence && isDue()) {
       awaitedAt = -1;
-      if (!isLearnerHere || layout.isCompact || router.isOnList || !parameters.panels.includes('etcd')) return;
+      if (!isLearnerHere || !hasPicture || router.isOnList || !parameters.panels.includes(evidence.stage)) return;
       untrack(() => {
-        router.adjust({ stage: 'etcd', etcdKey, topic: '', panel: undefined, selection: undefined });
+        router.adjust({ ...evidence, topic: '', panel: undefined, selection: undefined });
         layout.show({ editor: false });
       });
     } else if (of && isDue()) {
@@ -75,7 +78,14 @@ function followReplay({ router, layout, parameters }: Views, view: LessonView): 
       if (of === 'beats' && !traceId) return;
       awaitedAt = -1;
       // Don't open the replay if it would cover the step's result, or output that the learner is about to read. Beats leave the terminal.
-      if (!isLearnerHere || !router.reaches('map') || layout.isCompact || (layout.isReadingStep && of !== 'beats')) return;
+      if (
+        !isLearnerHere ||
+        !router.reaches('map') ||
+        !hasPicture ||
+        (layout.isCompact && of === 'request') ||
+        (layout.isReadingStep && of !== 'beats')
+      )
+        return;
       const choice = of === 'beats' && traceId ? { of, traceId } : replayOf(of);
       untrack(() => router.openReplay({ ...choice, isUnasked: true }));
       // Don't add a browser history entry, because the learner didn't ask for this replay.
@@ -141,11 +151,12 @@ function followFocus({ lab, spotlight, parameters }: Views, view: LessonView): v
     return () => (lab.visitors.isHidden = false);
   });
   $effect(() => {
-    spotlight.picture = stepPicture(view.lesson, view.at);
-    return () => {
-      spotlight.picture = undefined;
-      spotlight.isAllShown = false;
-    };
+    spotlight.picture = stepPicture(view.lesson, view.at, isAsking);
+    return () => (spotlight.picture = undefined);
+  });
+  $effect(() => {
+    void view.at;
+    return () => (spotlight.isAllShown = false);
   });
   const spots = $derived.by(
     steady(() =>
@@ -157,9 +168,21 @@ function followFocus({ lab, spotlight, parameters }: Views, view: LessonView): v
       }),
     ),
   );
+  const checklist = $derived(view.isPrepared && !isAsking ? checklistOf(view.step?.guess) : undefined);
   $effect(() => {
-    spotlight.step = spots;
+    const { answer } = view.now.passed[view.at] ?? view.now;
+    spotlight.step = checklist ? [...spots, ...markedSpots(checklist, answer, learnTexts().guess.label)] : spots;
     return () => (spotlight.step = []);
+  });
+  // Until the step has passed, only a truth that is read from the cluster can be known. A fixed one would come before its experiment.
+  const truthOf = (truth: Template, row: number): string | undefined => {
+    if (view.isPassed) return view.now.passed[view.at]?.outcomes[row]?.truth;
+    return view.now.isActing && truth.some((part) => typeof part !== 'string') ? view.wholeText(truth, view.at) : undefined;
+  };
+  const results = $derived.by(steady(() => (checklist ? rowResults(checklist, truthOf) : [])));
+  $effect(() => {
+    spotlight.results = results;
+    return () => (spotlight.results = []);
   });
 }
 

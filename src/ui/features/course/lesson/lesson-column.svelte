@@ -1,4 +1,4 @@
-<!-- The open lesson, one step at a time, between a header and a footer. On a small screen, both scroll with the text. -->
+<!-- The open lesson, one step at a time, between a header and a footer. On a small screen, the header scrolls with the text. -->
 <script lang="ts">
   import '../styles/learn.css';
   import { tick } from 'svelte';
@@ -8,6 +8,7 @@
   import { getViews } from '../../../state/context.ts';
   import FailureText from '../../../components/failure-text.svelte';
   import TeachLinks from '../teach/teach-links.svelte';
+  import ChapterEnd from './chapter-end.svelte';
   import { followStep } from './follow-step.svelte.ts';
   import LessonFoot from './lesson-foot.svelte';
   import LessonHead from './lesson-head.svelte';
@@ -33,6 +34,9 @@
   const view = getLesson();
   const { at, now, step, lesson } = $derived(view);
   const texts = $derived(learnTexts());
+  const chapter = $derived(parameters.embed ? [] : path.coreOf('first-chapter'));
+  const endsChapter = $derived(chapter.at(-1)?.id === lesson.id);
+  const endTitle = $derived(endsChapter && chapter.every(({ id }) => path.isDone(id)) ? texts.end.chapter.title : texts.end.title);
   let isMenuOpen = $state(learning.isAuthoring);
   let body = $state<HTMLElement>();
   followStep(views, view);
@@ -111,7 +115,7 @@
         {#if at === 0 && layout.isShort && lesson.introduction.length > 0}
           <details class="lesson-more lesson-about"><summary>{texts.lesson.introduction}</summary><LessonIntro {lesson} /></details>
         {:else if at === 0}<LessonIntro {lesson} foldsObjectives />{/if}
-        <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
+        <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? endTitle}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
         {#if view.isAtEnd && !view.hasSummary}
           <Button class="lesson-skip" data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.foot.skip}</Button>
@@ -120,12 +124,17 @@
         {#if view.hasSummary}
           <PredictionList />
           <div class="lesson-summary" tabindex="-1">
-            <LessonRecap {lesson} />{#if !parameters.embed}<NextLesson {path} />{/if}
+            <LessonRecap {lesson}
+              >{#if endsChapter}<ChapterEnd />{/if}</LessonRecap
+            >
+            {#if !parameters.embed}<NextLesson {path} />{/if}
+            {#if !parameters.readonly && !lesson.variant}
+              <Button variant="link" data-does="start-over" onclick={() => view.restart()}>{texts.end.again}</Button>
+            {/if}
           </div>
         {/if}
       </div>
     {/key}
-    {#if layout.isCompact}<LessonFoot {path} />{/if}
     {#if isMenuOpen}<LessonMenu close={closeMenu} />{:else if parameters.embed && now.phase === 'finished'}<TeachLinks isForStudents />{/if}
   </div>
   {#if view.failure}<Notice tone="error">{texts.step.notDone(reasonOf(view.failure.error))}</Notice>{/if}
@@ -134,5 +143,5 @@
       {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
     </Notice>
   {/if}
-  {#if !layout.isCompact}<LessonFoot {path} />{/if}
+  <LessonFoot {path} />
 </section>

@@ -1,4 +1,4 @@
-<!-- The lesson's footer: Back, the remaining work, and Continue. -->
+<!-- The lesson's footer: Back, the remaining work, and the main button, which steps through a replay and then continues. -->
 <script lang="ts">
   import { learnTexts } from '#texts/en/learn.ts';
   import { getViews } from '../../../state/context.ts';
@@ -18,6 +18,12 @@
   const reveals = $derived((view.isPassed && !view.hasResult) || (isManual && (step?.guess !== undefined || step?.why.length !== 0)));
   const isReady = $derived(view.isOpen && !parameters.readonly && !view.needsGuess && !now.isActing && (!step?.act || now.hasActed));
   const isUnlocked = $derived(view.isPassed || (isManual && isReady));
+  const replay = $derived(view.replayAhead);
+  const label = $derived.by(() => {
+    if (replay) return texts.nextBeat(replay.index + 2, replay.length);
+    if (!reveals) return texts.continue;
+    return step?.guess ? texts.checkAnswer : texts.explain;
+  });
   const left = $derived.by(() => {
     if (!view.isPrepared || view.hasSummary || parameters.readonly) return '';
     if (tasksLeft[0] === 'guess') return view.isPrediction ? texts.predict : texts.answer;
@@ -28,6 +34,7 @@
 
   /** Handles Continue. It ignores the second click of a double click, which would land on the next step's button. */
   async function proceed({ detail }: MouseEvent): Promise<void> {
+    if (replay) return replay.go(replay.index + 1);
     const [from, stays] = [at, reveals];
     if (!isUnlocked || detail > 1) return;
     if (isManual) await view.attempt(() => view.session.next());
@@ -55,7 +62,8 @@
       variant={isUnlocked && tasksLeft.length === 0 && view.mayLead && 'primary'}
       data-does="continue"
       aria-disabled={!isUnlocked}
-      onclick={proceed}>{reveals ? (step?.guess ? texts.checkAnswer : texts.explain) : texts.continue}</Button
+      data-in-replay={replay ? '' : undefined}
+      onclick={proceed}>{label}</Button
     >
   {/if}
 </div>
@@ -85,19 +93,10 @@
     line-height: 1.2;
     text-align: right;
   }
-  :global(.tabbed) .foot {
-    margin-top: var(--s4);
-    padding: var(--s3) 0 0;
-    flex-wrap: wrap;
-  }
   :global(#page .tabbed) .foot :global(.quiet) {
     min-width: auto;
   }
-  :global(.tabbed) .left {
-    order: -1;
-    flex: 100%;
-  }
-  :global(.tabbed) .left + :global(*) {
-    margin-left: auto;
+  :global(.tabbed) .foot {
+    padding-block: var(--s1);
   }
 </style>

@@ -70,7 +70,8 @@
     const track = trackOf(next.part);
     const otherTrack = track === trackOf(view.lesson.part) ? [] : [homeTexts().tracks[track].title];
     const lead = [texts.upNext, ...otherTrack, at ? place(at.place, at.count) : deeper, homeTexts().path.minutes(next.minutes)].join(' · ');
-    return { does: 'next-lesson', lead, title: next.title, button: texts.next, open: () => openLesson(views, next.id) };
+    const button = otherTrack.length > 0 ? texts.nextTrack : texts.next;
+    return { does: 'next-lesson', lead, title: next.title, button, open: () => openLesson(views, next.id) };
   }
 
   function assignmentOffer(): Offer | undefined {

@@ -1,4 +1,4 @@
-/** Works out what the map draws for a step. It depends only on the lesson's file, so it can't change while the step is open. Pure. */
+/** Works out what the map draws for a step. It changes only when the step's answer is locked. Pure. */
 import { allSteps, isOwnLesson, type Lesson, type Template } from '#lessons';
 import { TILE_DETAILS, type StepPicture } from '../../../model/step-picture.ts';
 import { showsVisitors } from './step-scene.ts';
@@ -13,7 +13,7 @@ function fixedPart(target: Template): string {
   return name && second !== undefined && !first.includes('*') ? `${first}/${name}` : name;
 }
 
-export function stepPicture(lesson: Lesson, at: number): StepPicture {
+export function stepPicture(lesson: Lesson, at: number, isAsking = false): StepPicture {
   const steps = allSteps(lesson);
   const { scene, guess } = steps[Math.min(at, steps.length - 1)] ?? {};
   const choices = guess && 'choices' in guess ? guess.choices : [];
@@ -24,9 +24,10 @@ export function stepPicture(lesson: Lesson, at: number): StepPicture {
   // If a value names the machine, the parts say which machines it can be.
   const isAmongParts = (target: Template): boolean =>
     typeof target.find((part) => part !== '') !== 'string' && (parts ?? []).some((part) => part.endsWith(`/${fixedPart(target)}`));
+  const isDrawn = (target: string): boolean => !isAsking || !scene?.reveals?.includes(target);
   return {
-    parts,
-    pointedAt: pointedAt.flatMap(({ target }) => (isAmongParts(target) ? [] : fixedPart(target) || [])),
+    parts: parts?.filter(isDrawn),
+    pointedAt: pointedAt.flatMap(({ target }) => (isAmongParts(target) ? [] : fixedPart(target) || [])).filter(isDrawn),
     details: scene?.details ?? (keepsDetails ? TILE_DETAILS : []),
     hasVisitors: showsVisitors(lesson, at),
   };

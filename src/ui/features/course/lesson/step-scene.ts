@@ -1,6 +1,7 @@
 /** Resolves a step's scene and layout, with defaults for what its file doesn't set. */
 import { allSteps, commandsIn, stepAt, visitedAt, type Lesson, type Step } from '#lessons';
 import type { LargeRegion } from '../../../state/layout.svelte.ts';
+import type { Route } from '../../../state/router/route.ts';
 
 type Shown = Exclude<NonNullable<Step['scene']>['show'], 'output'>;
 
@@ -14,6 +15,12 @@ export function stepScene(lesson: Lesson, at: number): { readonly show: Shown | 
   const show = (step?.scene ?? (isAtEnd ? lesson.steps.at(-1)?.scene : undefined))?.show;
   const isReading = step && (isAtEnd || show === 'output' || (!show && !step.act && commandsIn(step.text).length > 0));
   return { show: show === 'output' ? 'cluster' : show, large: step?.scene?.large ?? (isReading ? 'terminal' : 'scene') };
+}
+
+/** Returns the view that shows a step's result, if that isn't the map. */
+export function evidenceOf(scene: Step['scene']): (Partial<Route> & { readonly stage: 'etcd' | 'dashboard' }) | undefined {
+  if (scene?.etcd) return { stage: 'etcd', etcdKey: scene.etcd.key };
+  return scene?.list ? { stage: 'dashboard', dashboard: { plural: scene.list, namespace: 'default', name: '' } } : undefined;
 }
 
 /** Whether the step with the index `at` hides the visitors, as do the steps before the first one that has any. */

@@ -1,12 +1,14 @@
 <!-- A lesson's recap: things to remember, the terms that the CKA exam uses, and links to the docs. It's also used in print. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Lesson } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import Line from './line.svelte';
   import { getStaticText } from './static-text.ts';
   import Icon from '../../../components/icon.svelte';
 
-  const { lesson }: { lesson: Lesson } = $props();
+  /** `children` follow the things to remember. */
+  const { lesson, children }: { lesson: Lesson; children?: Snippet } = $props();
   const isPrinted = getStaticText() !== undefined;
   const texts = $derived(learnTexts().end);
   const at = $derived(lesson.steps.length);
@@ -22,6 +24,7 @@
     </ol>
   </div>
 {/if}
+{@render children?.()}
 {#if lesson.terms.length + lesson.docs.length > 0}
   <div class="cards flex-wrap">
     {#if lesson.terms.length > 0}

@@ -1,6 +1,6 @@
 <!--
   One lesson step: its text, prediction, commands and button in the file's order, followed by its checks, the coach, and its result or
-  hints. A finished step folds away its instructions and checks, but not its opening, its question or the notes on its output.
+  hints. A finished step folds away its text and checks, but not its question or the notes on its output.
 -->
 <script lang="ts">
   import { tick, type Snippet, untrack } from 'svelte';
@@ -49,13 +49,11 @@
   const warning = $derived(explanation?.isInterim === false ? explanation.expected : undefined);
   const revealsAdvice = $derived(advice?.kind === 'idle' ? advice.followsCommand === true : advice !== undefined);
 
-  /** How many blocks are the step's opening, which never folds. */
-  const openingEnd = $derived(Math.min(workAt, before.guess));
-  /** It stays true, so that the step doesn't unfold when a command runs again. Output that is shown in the text never folds. */
+  /** It stays true, so that the step doesn't unfold when a command runs again. */
   let isFinished = $state(false);
   let isUnfolded = $state(false);
   $effect.pre(() => {
-    const mayFold = step.checks.length > 0 && !view.isAtEnd && view.hasTerminal && !view.isOutputInText;
+    const mayFold = step.checks.length > 0 && !view.isAtEnd && view.hasTerminal && !(parameters.embed && view.isOutputInText);
     if (isFinished || !mayFold || !view.hasResult) return;
     // A step can pass before its commands have run, and they're still worth running.
     const hasRunAll = view.keysIn(text).every((key) => view.runs.counts(key));
@@ -87,6 +85,8 @@
     // On a long page or in a disclosure, stay at the latest command. The next one may be far away, and scrolling to it would hide the
     // output.
     else if (view.lesson.isPage || latest?.closest('[data-disclosure]')) reveal(find('[data-state=waiting]') ?? latest, latest);
+    // The explanation matters more than the captions, which the learner has just read.
+    else if (result && isFinished && !view.isOutputInText) reveal(step.scene?.replay ? (find('[data-why]') ?? result) : result);
     else
       reveal(
         find('[data-state=waiting]') ?? result ?? find('[data-command]:has([data-next]), [data-next]') ?? find('[data-checks]') ?? latest,
@@ -107,6 +107,7 @@
       view.hasResult,
       explanation !== undefined,
       isFinished,
+      view.replayAhead === undefined,
       warning,
       revealsAdvice && JSON.stringify(advice),
     ].join();
@@ -124,8 +125,7 @@
 {/snippet}
 
 <div bind:this={root} class:folded={isFinished && !isUnfolded}>
-  {@render blocks(0, openingEnd, false)}
-  <div class="work">{@render blocks(openingEnd, before.guess, sceneAt < before.guess)}</div>
+  <div class="work">{@render blocks(0, before.guess, sceneAt < before.guess)}</div>
   {#if step.guess}<Prediction guess={step.guess} />{/if}
   {#if isFinished}
     <button
@@ -190,7 +190,7 @@
     min-height: 44px;
   }
   .folded > .work > :global(:not([data-command])),
-  .folded > .work > :global([data-command] > .box),
+  .folded > .work > :global([data-command] > .box:not(:has([data-output]))),
   .folded > details {
     display: none;
   }

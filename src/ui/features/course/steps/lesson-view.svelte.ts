@@ -209,7 +209,9 @@ export class LessonView {
     const isDone = (task: StepTask): boolean =>
       task === 'act' ? this.isOpen && this.now.hasActed : this.runs.counts(task) && (!this.runs.isBusy(task) || staysOpen(task));
     const lastDone = tasks.findLastIndex(isDone);
-    const left = tasks.filter((task, at) => task !== 'guess' && (at > lastDone || this.runs.needsRepeat(task)));
+    // What comes before the button can't be made up for once the button has changed the cluster.
+    const firstOpen = step.act && (isPassed || isDone('act')) ? tasks.length - this.keysIn(text.slice(before.act)).length : 0;
+    const left = tasks.filter((task, at) => task !== 'guess' && (at > lastDone || (at >= firstOpen && this.runs.needsRepeat(task))));
     return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
   }
 
@@ -238,6 +240,14 @@ export class LessonView {
     const isAwaited = ({ key, block }: StepCommand): boolean =>
       this.tasksLeft.includes(key) && !(block.output?.runsUntilStopped && this.runs.runOf(key));
     return this.isPassed && (!this.step?.guess || this.#revealedAt === this.at || !this.commands.some(isAwaited));
+  }
+
+  /** The replay that the passed step has opened, until its last beat. The main button steps through it, and the explanation follows. */
+  get replayAhead(): Views['spotlight']['playback'] {
+    const { router, spotlight } = this.#views;
+    const { playback } = spotlight;
+    const isOfStep = this.isPassed && this.step?.scene?.replay !== undefined && router.replay !== undefined;
+    return isOfStep && playback && playback.index < playback.length - 1 ? playback : undefined;
   }
 
   revealResult(): void {
@@ -300,10 +310,11 @@ export class LessonView {
     return this.isOpen && (this.now.isDisturbed || this.now.advice?.kind === 'slip');
   }
 
-  /** Whether each command's output is shown below it in the lesson. That's the case in an embed whose terminal is missing or closed. */
+  /** Whether each command's output is shown below it in the lesson. That's so on a phone, and in an embed without an open terminal. */
   get isOutputInText(): boolean {
     const { embed, readonly, panels } = this.#views.parameters;
-    return embed && !readonly && (!panels.includes('terminal') || this.#views.terminals.isHidden);
+    if (readonly) return false;
+    return embed ? !panels.includes('terminal') || this.#views.terminals.isHidden : this.#views.layout.isCompact && this.hasTerminal;
   }
 
   get mayRun(): boolean {

@@ -11,7 +11,7 @@
     at: number;
     /** Shows the learner's answer too, if it isn't already shown above. */
     repeatsAnswer?: boolean;
-    /** Leaves out the rows that the learner got right, because a list of beats follows. */
+    /** Leaves out the rows that the learner got right, because a list of beats or the map shows them. */
     listsOnlyMisses?: boolean;
   }
 

@@ -5,6 +5,7 @@
   import { learnTexts } from '#texts/en/learn.ts';
   import { getViews } from '../../../state/context.ts';
   import MoreCue from '../../../components/more-cue.svelte';
+  import GuessChecklist from './guess-checklist.svelte';
   import GuessChoices from './guess-choices.svelte';
   import GuessField from './guess-field.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -63,7 +64,8 @@
     <legend class="ask" class:visually-hidden={guess.ask.length === 0}
       ><span class="fine-print kind">{kind}</span> <Line parts={guess.ask} {at} /></legend
     >
-    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} /><MoreCue of="choices" />{:else}<GuessField
+    {#if guess.kind === 'rows' && guess.isChecklist}<GuessChecklist {guess} {at} {answer} {give} />
+    {:else if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} /><MoreCue of="choices" />{:else}<GuessField
         {label}
         {guess}
         {answer}

@@ -24,12 +24,12 @@ export class StepActions {
     private readonly view: ShownStep,
   ) {}
 
-  /** Runs the actions of the step's button. A small screen switches to the scene meanwhile, unless the step is about terminal output. */
+  /** Runs the actions of the step's button. A small embed switches to the scene meanwhile, unless the step is about terminal output. */
   async act(): Promise<void> {
     const { layout, router } = this.views;
     await this.closeReplayAndCompare();
     await this.#saveFile();
-    if (layout.isCompact && !layout.isReadingStep) router.showTab('view');
+    if (layout.isCompact && !layout.isReadingStep && !layout.hasPictureInStep) router.showTab('view');
     await this.view.attempt(() => this.view.session.act());
     if (layout.isCompact && this.view.failure) router.showTab('lesson');
   }

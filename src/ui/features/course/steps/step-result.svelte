@@ -5,6 +5,8 @@
   import { getViews } from '../../../state/context.ts';
   import { replayOf } from '../../../state/router/route.ts';
   import Lazy from '../../../components/lazy.svelte';
+  import { checklistOf } from '../lesson/step-results.ts';
+  import { evidenceOf } from '../lesson/step-scene.ts';
   import Blocks from './blocks.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import Outcomes from './outcomes.svelte';
@@ -21,12 +23,17 @@
   const { at } = $derived(view);
   const texts = $derived(learnTexts());
   const replay = $derived(parameters.panels.includes('map') ? step.scene?.replay : undefined);
-  const etcdKey = $derived(parameters.panels.includes('etcd') ? step.scene?.etcd?.key : undefined);
+  const evidence = $derived(evidenceOf(step.scene));
+  const isEvidenceShown = $derived(
+    router.stage === evidence?.stage &&
+      (evidence.etcdKey === undefined || router.etcdKey === evidence.etcdKey) &&
+      (!layout.isCompact || layout.hasPictureInStep),
+  );
 
-  function showKey({ currentTarget }: { currentTarget: HTMLElement }): void {
+  function showEvidence({ currentTarget }: { currentTarget: HTMLElement }): void {
     focusNext(currentTarget);
-    router.go('etcd');
-    router.adjust({ etcdKey });
+    if (!layout.hasPictureInStep) router.go(evidence!.stage);
+    router.adjust(evidence!);
   }
 
   function onToggle({ currentTarget }: { currentTarget: HTMLDetailsElement }): void {
@@ -36,10 +43,11 @@
 </script>
 
 <div class="result" class:plain={view.isAtEnd} data-result>
-  {#if step.guess}<Outcomes guess={step.guess} {at} listsOnlyMisses={replay === 'beats'} />{:else if saysComplete && !view.isAtEnd}<p
-      class="done"
-      data-unspoken
-    >
+  {#if step.guess}<Outcomes
+      guess={step.guess}
+      {at}
+      listsOnlyMisses={replay === 'beats' || checklistOf(step.guess) !== undefined}
+    />{:else if saysComplete && !view.isAtEnd}<p class="done" data-unspoken>
       <Icon name="Check" />
       {texts.step.complete}
     </p>{/if}
@@ -48,12 +56,16 @@
       data-does="replay"
       onclick={() => router.openReplay(replayOf(replay))}>{texts.step.replay[replay]}</Button
     >{/if}
-  {#if etcdKey && (router.stage !== 'etcd' || router.etcdKey !== etcdKey || layout.isCompact)}
-    <Button class="lesson-button" data-does="show-key" onclick={showKey}>{texts.step.showKey}</Button>
+  {#if evidence && parameters.panels.includes(evidence.stage) && !isEvidenceShown}
+    <Button class="lesson-button" data-does="show-key" onclick={showEvidence}
+      >{evidence.stage === 'etcd' ? texts.step.showKey : texts.step.showList}</Button
+    >
   {/if}
-  {#if step.why.length > 0}
-    <h4>{texts.guess.why}</h4>
-    <Blocks blocks={step.why} {at} />
+  {#if step.why.length > 0 && !view.replayAhead}
+    <div data-why>
+      <h4>{texts.guess.why}</h4>
+      <Blocks blocks={step.why} {at} />
+    </div>
   {/if}
   {#if view.isAtEnd && step.solutions.length > 0}
     <details class="lesson-more" data-solution ontoggle={onToggle}>

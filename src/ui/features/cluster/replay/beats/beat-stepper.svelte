@@ -28,7 +28,7 @@
   const READING = { seconds: 3, wordsPerSecond: 3.5 };
   /** The places that need the arrow keys or Escape themselves. */
   const OWN_KEYS = 'input,textarea,select,dialog,[contenteditable],.xterm,[role=tablist],[role=radiogroup],[role=menu],[role=separator]';
-  const { router, spotlight } = getViews();
+  const { router, learning, spotlight } = getViews();
   const playback = new Playback(1);
   const shown = $derived(Math.min(playback.index, beats.length - 1));
   const reducedMotion = new MediaQuery('(prefers-reduced-motion: reduce)');
@@ -49,6 +49,7 @@
     playback.seconds = READING.seconds + `${text} ${detail}`.split(' ').length / READING.wordsPerSecond;
   });
   $effect(() => playback.schedule());
+  $effect(() => spotlight.offerPlayback(playback));
   $effect(() => () => {
     spotlight.beat = undefined;
     spotlight.replayed = undefined;
@@ -56,7 +57,8 @@
 
   function begin({ beat, isUnasked }: NonNullable<Props['choice']>): void {
     playback.go(beat ?? 0);
-    isAutomatic = beat === undefined;
+    // In a replay that a lesson has opened, the lesson's main button sets the pace.
+    isAutomatic = beat === undefined && !(isUnasked && learning.lesson);
     if (isUnasked || beat !== undefined) return;
     opener = document.activeElement;
     void tick().then(() => region?.querySelector<HTMLElement>('[data-does=next-beat]')?.focus({ preventScroll: true }));

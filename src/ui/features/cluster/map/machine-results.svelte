@@ -1,0 +1,40 @@
+<!-- A label on the upper edge of each machine whose result is known, such as that of its trial. -->
+<script lang="ts">
+  import Icon from '../../../components/icon.svelte';
+  import type { MachineResult } from '../../../model/spots.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+
+  const { results, boxes }: { results: readonly MachineResult[]; boxes: Boxes } = $props();
+  /** How far a label reaches into its machine's box, and how far it stays from the corner. */
+  const OVERLAP_PX = 5;
+</script>
+
+{#each results as { machine, text, isBad } (machine)}
+  {@const box = boxes.boxes.get(machine) ?? (machine === 'load-balancer' ? boxes.boxes.get('/endpoint') : undefined)}
+  {#if box}
+    <p class:bad={isBad} data-result-of={machine} style:left="{box.x + OVERLAP_PX}px" style:top="{box.y + OVERLAP_PX}px">
+      <span class="visually-hidden">{machine}:</span><Icon name={isBad ? 'X' : 'Check'} />{text}
+    </p>
+  {/if}
+{/each}
+
+<style>
+  p {
+    position: absolute;
+    z-index: 3;
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    padding: 1px var(--s2) 1px var(--s1h);
+    border: 1px solid transparent;
+    border-radius: 10px;
+    background: var(--ok);
+    color: var(--panel);
+    font-weight: 600;
+    white-space: nowrap;
+    translate: 0 -100%;
+  }
+  .bad {
+    background: var(--bad);
+  }
+</style>
