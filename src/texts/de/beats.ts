@@ -63,7 +63,7 @@ export const beats: Catalogue['beats'] = {
     create: (kind, name) =>
       said(`Der ${API} prüft die Anfrage und speichert ${kind} **${name}** als neues Objekt in ${ETCD}.`, 'speichert in etcd'),
     update: (kind, name) =>
-      said(`Der ${API} prüft die Anfrage und speichert die Änderung an ${kind} **${name}** in ${ETCD}.`, 'speichert in etcd'),
+      said(`Der ${API} liest ${kind} **${name}**, führt die Änderung aus und speichert das Ergebnis in ${ETCD}.`, 'speichert in etcd'),
     mark: (kind, name) =>
       said(
         `Der ${API} merkt ${kind} **${name}** in ${ETCD} zum Löschen vor, entfernt das Objekt aber noch nicht.`,

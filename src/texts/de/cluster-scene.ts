@@ -81,7 +81,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     message: 'Nachricht',
     reply: 'Antwort',
     showMessages: 'Nachrichten unterwegs anzeigen',
-    unheard: 'Der API-Server antwortet nicht. Die Pods sind vielleicht nicht aktuell.',
+    unheard: 'Die Karte hat ihre Verbindung zur API verloren. Die Pods sind vielleicht veraltet.',
     pending: (count, names) => `${counted(count, 'Pod hat', 'Pods haben')} noch keinen Node: ${names}`,
   },
   others: {

@@ -59,6 +59,7 @@ export const learn: Catalogue['learn'] = {
     replay: { election: 'Wahl noch einmal ansehen', request: 'Weg der Anfrage ansehen' },
     showList: 'Im Dashboard zeigen',
     testUnfinished: 'Der Test endete ohne Ergebnis.',
+    replaying: { election: 'Die Karte spielt die Wahl ab.', request: 'Die Wiedergabe zeigt die Anfrage.' },
     showKey: 'Schlüssel in etcd zeigen',
   },
   markdown: {
@@ -116,6 +117,7 @@ export const learn: Catalogue['learn'] = {
     back: 'Zurück',
     reset: 'Schritt zurücksetzen',
     continue: 'Weiter',
+    scroll: 'Mehr',
     nextBeat: (place, count) => `Weiter (${place} von ${count})`,
     checkAnswer: 'Antwort prüfen',
     explain: 'Erklärung zeigen',

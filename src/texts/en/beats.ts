@@ -69,7 +69,7 @@ export const english = {
     create: (kind: string, name: string) =>
       said(`The ${API} checks the request, and stores the new ${kind} **${name}** in ${ETCD}.`, 'stores it in etcd'),
     update: (kind: string, name: string) =>
-      said(`The ${API} checks the request, and stores the change to ${kind} **${name}** in ${ETCD}.`, 'stores it in etcd'),
+      said(`The ${API} reads ${kind} **${name}**, makes the change, and stores the result in ${ETCD}.`, 'stores it in etcd'),
     mark: (kind: string, name: string) =>
       said(`The ${API} marks ${kind} **${name}** for deletion in ${ETCD}, but doesn't remove it yet.`, 'marks it for deletion'),
     remove: (kind: string, name: string) =>

@@ -83,7 +83,7 @@ export const english = {
     message: 'message',
     reply: 'response',
     showMessages: 'Show messages in transit',
-    unheard: "The API server isn't responding, so the pods may be out of date.",
+    unheard: 'The map has lost its connection to the API, so the pods may be out of date.',
     pending: (count: number, names: string): string => `${counted(count, "pod isn't", "pods aren't")} scheduled yet: ${names}`,
   },
   others: {

@@ -152,7 +152,12 @@ export function clusterStatus(input: StatusInput): ClusterStatus {
   const missing = phase === 'ready' && missingPart(all);
   if (missing && (reach.members < 2 || reach.hasQuorum)) return statusOf('waits', texts.missing[missing], ...named);
   if (reach.members > 0 && !reach.hasQuorum && !isFileMissing)
-    return statusOf('bad', texts.noQuorum, texts.membersAnswer(reach.together, reach.members), ...named);
+    return statusOf(
+      'bad',
+      reach.members > 1 ? texts.noQuorum : texts.etcdDown,
+      texts.membersAnswer(reach.together, reach.members),
+      ...named,
+    );
   if (phase === 'failed') return statusOf('bad', texts.notReady, ...named);
   if (!leader) return statusOf('bad', texts.noLeader, ...named);
   const outage = apiOutage(all, isApiReachable);

@@ -8,8 +8,8 @@ export interface ClusterMoment {
   readonly faults: readonly LabFault[];
 }
 
-/** Returns for each moment whether etcd has no quorum, but had one at the moment before. */
+/** Returns for each moment whether etcd has no quorum, but had one at the moment before. A lone member is just down. */
 export function losesQuorum(moments: readonly ClusterMoment[]): boolean[] {
-  const hasQuorum = moments.map(({ machines, faults }) => etcdReach(new Map(machines), faults).hasQuorum);
-  return hasQuorum.map((hasOne, at) => !hasOne && hasQuorum[at - 1] === true);
+  const reaches = moments.map(({ machines, faults }) => etcdReach(new Map(machines), faults));
+  return reaches.map(({ hasQuorum, members }, at) => members > 1 && !hasQuorum && reaches[at - 1]?.hasQuorum === true);
 }

@@ -1,4 +1,4 @@
-<!-- A label on the upper edge of each machine whose result is known, such as that of its trial. -->
+<!-- A label on the edge of each machine whose result is known, such as that of its trial. -->
 <script lang="ts">
   import Icon from '../../../components/icon.svelte';
   import type { MachineResult } from '../../../model/spots.ts';
@@ -6,13 +6,16 @@
 
   const { results, boxes }: { results: readonly MachineResult[]; boxes: Boxes } = $props();
   /** How far a label reaches into its machine's box, and how far it stays from the corner. */
-  const OVERLAP_PX = 5;
+  const OVERLAP_PX = 4;
+  const LABEL_PX = 20;
 </script>
 
 {#each results as { machine, text, isBad } (machine)}
   {@const box = boxes.boxes.get(machine) ?? (machine === 'load-balancer' ? boxes.boxes.get('/endpoint') : undefined)}
   {#if box}
-    <p class:bad={isBad} data-result-of={machine} style:left="{box.x + OVERLAP_PX}px" style:top="{box.y + OVERLAP_PX}px">
+    {@const hasRoomAbove = box.y + OVERLAP_PX >= LABEL_PX}
+    {@const topPx = hasRoomAbove ? box.y + OVERLAP_PX - LABEL_PX : box.y + box.height - OVERLAP_PX}
+    <p class:bad={isBad} data-result-of={machine} style:left="{box.x + OVERLAP_PX}px" style:top="{topPx}px">
       <span class="visually-hidden">{machine}:</span><Icon name={isBad ? 'X' : 'Check'} />{text}
     </p>
   {/if}
@@ -32,7 +35,6 @@
     color: var(--panel);
     font-weight: 600;
     white-space: nowrap;
-    translate: 0 -100%;
   }
   .bad {
     background: var(--bad);

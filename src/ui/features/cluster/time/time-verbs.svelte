@@ -8,12 +8,14 @@
 
   const loadUndo = () => import('./undo-button.svelte');
 
-  const { lab } = getViews();
+  const { lab, router, learning } = getViews();
   const texts = $derived(timeTexts());
   const isPaused = $derived(lab.clock.status.rate === 0);
+  /** During a lesson's replay, the lesson's own button is the primary one. */
+  const isNext = $derived(isPaused && !(learning.lesson && router.replay));
 </script>
 
-<Button variant={isPaused ? 'primary' : 'quiet'} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
+<Button variant={isNext ? 'primary' : 'quiet'} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
   <Icon name={isPaused ? 'Play' : 'Pause'} />
   {isPaused ? texts.goOn : texts.pause}
 </Button>

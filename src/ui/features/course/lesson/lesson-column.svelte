@@ -1,7 +1,7 @@
 <!-- The open lesson, one step at a time, between a header and a footer. On a small screen, the header scrolls with the text. -->
 <script lang="ts">
   import '../styles/learn.css';
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { frameTexts } from '#texts/en/frame.ts';
   import { learnTexts } from '#texts/en/learn.ts';
   import { reasonOf } from '#texts/reason-of.ts';
@@ -71,7 +71,9 @@
 
   $effect(() => {
     void at;
-    body?.scrollTo({ top: 0 });
+    // Below a picture, the text needs the room more than the header does.
+    const head = untrack(() => layout.hasPictureInStep) ? body?.querySelector<HTMLElement>('.head') : undefined;
+    body?.scrollTo({ top: head?.offsetHeight ?? 0 });
   });
 </script>
 
@@ -143,5 +145,5 @@
       {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
     </Notice>
   {/if}
-  <LessonFoot {path} />
+  <LessonFoot {path} {body} />
 </section>

@@ -6,10 +6,13 @@
   import NextLesson from './next-lesson.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import { reveal } from '../steps/step-focus.ts';
+  import { followUnread } from './follow-unread.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
   import Button from '../../../components/button.svelte';
 
-  const { path }: { path: PathView } = $props();
-  const { parameters } = getViews();
+  /** `body` scrolls the lesson's text. */
+  const { path, body }: { path: PathView; body: HTMLElement | undefined } = $props();
+  const { layout, parameters } = getViews();
   const view = getLesson();
   const { at, now, step, tasksLeft } = $derived(view);
   const texts = $derived(learnTexts().foot);
@@ -19,6 +22,7 @@
   const isReady = $derived(view.isOpen && !parameters.readonly && !view.needsGuess && !now.isActing && (!step?.act || now.hasActed));
   const isUnlocked = $derived(view.isPassed || (isManual && isReady));
   const replay = $derived(view.replayAhead);
+  const unread = followUnread(() => (layout.hasPictureInStep ? body : undefined));
   const label = $derived.by(() => {
     if (replay) return texts.nextBeat(replay.index + 2, replay.length);
     if (!reveals) return texts.continue;
@@ -54,12 +58,16 @@
   {#if view.hasSummary && view.lesson.remember.length > 0}
     <Button variant="quiet" class="summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</Button>
   {/if}
-  <span class="left fine-print" data-left>{left}</span>
+  <span class="left fine-print" data-left>
+    {#if unread.isBelow}<Button variant="primary" data-does="scroll" onclick={unread.show}
+        >{texts.scroll} <Icon name="ChevronDown" /></Button
+      >{:else}{left}{/if}
+  </span>
   {#if view.hasSummary}
     <NextLesson {path} isBrief />
   {:else if !view.isAtEnd}
     <Button
-      variant={isUnlocked && tasksLeft.length === 0 && view.mayLead && 'primary'}
+      variant={!unread.isBelow && isUnlocked && tasksLeft.length === 0 && view.mayLead && 'primary'}
       data-does="continue"
       aria-disabled={!isUnlocked}
       data-in-replay={replay ? '' : undefined}

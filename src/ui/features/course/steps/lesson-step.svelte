@@ -77,7 +77,9 @@
 
   function keepInView(): void {
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
-    const latest = find(`[data-command="${view.runs.latest}"]`);
+    // A command that led up to the prediction is behind the learner once they've made it.
+    const isBehind = step.guess && !view.needsGuess && view.keysIn(text.slice(0, before.guess)).includes(view.runs.latest ?? '');
+    const latest = isBehind ? undefined : find(`[data-command="${view.runs.latest}"]`);
     const result =
       view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
     if (revealsAdvice) reveal(find('[data-coach]'));
@@ -86,7 +88,8 @@
     // output.
     else if (view.lesson.isPage || latest?.closest('[data-disclosure]')) reveal(find('[data-state=waiting]') ?? latest, latest);
     // The explanation matters more than the captions, which the learner has just read.
-    else if (result && isFinished && !view.isOutputInText) reveal(step.scene?.replay ? (find('[data-why]') ?? result) : result);
+    else if (result && step.scene?.replay) reveal(find('[data-why]') ?? result);
+    else if (result && isFinished && !view.isOutputInText) reveal(result);
     else
       reveal(
         find('[data-state=waiting]') ?? result ?? find('[data-command]:has([data-next]), [data-next]') ?? find('[data-checks]') ?? latest,

@@ -30,7 +30,7 @@ import { plainInline } from './plain-inline.ts';
 import { activeGlossary } from '../../inspect/glossary/glossary.ts';
 import { markTerms } from '../../inspect/glossary/term-marks.ts';
 import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
-import { StepActions } from './step-actions.ts';
+import { StepActions } from './step-actions.svelte.ts';
 import { asksForKubectl, stepCommand } from './step-command.ts';
 import type { Span } from '../../../model/trace/followed-request.ts';
 import { mayReplayCommands } from '../../../state/replays.ts';
@@ -199,8 +199,9 @@ export class LessonView {
       ...(step.act && !isPassed ? ['act'] : []),
       ...this.keysIn(text.slice(before.act)),
     ];
-    // Nothing is left to do if the learner has passed the step without any of its commands.
-    if (isPassed && !tasks.some((key) => this.runs.runOf(key))) return [];
+    // Nothing is left to do if the learner has passed the step without its button or any of its commands.
+    const hasPressed = this.actions.pressedAt === this.at;
+    if (isPassed && !hasPressed && !tasks.some((key) => this.runs.runOf(key))) return [];
     // Whether a command is a watch that comes right before the step's button, and so keeps running while the learner clicks that button.
     const staysOpen = (key: string): boolean =>
       this.commands.some(({ key: each, block }) => each === key && block.output?.runsUntilStopped) &&
@@ -208,10 +209,11 @@ export class LessonView {
       !!step.act;
     const isDone = (task: StepTask): boolean =>
       task === 'act' ? this.isOpen && this.now.hasActed : this.runs.counts(task) && (!this.runs.isBusy(task) || staysOpen(task));
-    const lastDone = tasks.findLastIndex(isDone);
     // What comes before the button can't be made up for once the button has changed the cluster.
-    const firstOpen = step.act && (isPassed || isDone('act')) ? tasks.length - this.keysIn(text.slice(before.act)).length : 0;
-    const left = tasks.filter((task, at) => task !== 'guess' && (at > lastDone || (at >= firstOpen && this.runs.needsRepeat(task))));
+    const isButtonDone = step.act !== undefined && (isPassed ? hasPressed : isDone('act'));
+    const firstOpen = isButtonDone ? tasks.length - this.keysIn(text.slice(before.act)).length : 0;
+    const lastDone = tasks.findLastIndex(isDone);
+    const left = tasks.filter((task, at) => task !== 'guess' && at >= firstOpen && (at > lastDone || this.runs.needsRepeat(task)));
     return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
   }
 

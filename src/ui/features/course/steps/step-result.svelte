@@ -51,10 +51,10 @@
       <Icon name="Check" />
       {texts.step.complete}
     </p>{/if}
-  {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay}<Button
-      class="lesson-button"
-      data-does="replay"
-      onclick={() => router.openReplay(replayOf(replay))}>{texts.step.replay[replay]}</Button
+  {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay && router.replay}<p class="soft" data-unspoken>
+      {texts.step.replaying[replay]}
+    </p>{:else if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay(replayOf(replay))}
+      >{texts.step.replay[replay]}</Button
     >{/if}
   {#if evidence && parameters.panels.includes(evidence.stage) && !isEvidenceShown}
     <Button class="lesson-button" data-does="show-key" onclick={showEvidence}

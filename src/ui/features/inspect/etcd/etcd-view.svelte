@@ -26,8 +26,8 @@
   const insides = new MemberInspector();
   const best = $derived(bestFirst(insides.members)[0]);
   const second = $derived(Math.floor(lab.nowMs / 1_000));
-  /** Whether to show the keys first. With only one member, there are no Raft logs to compare. */
-  const areKeysFirst = $derived(memberMachines(lab.machines).length === 1);
+  /** Whether to show the keys first. A step may be about a key, and with only one member, there are no Raft logs to compare. */
+  const areKeysFirst = $derived(learning.stepKey !== undefined || memberMachines(lab.machines).length === 1);
   const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
 
   // Refresh whenever a machine reports its state, even while paused. Also refresh every simulated second, because leases count down.

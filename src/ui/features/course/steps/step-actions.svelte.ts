@@ -19,6 +19,9 @@ interface ShownStep {
 }
 
 export class StepActions {
+  /** The index of the step whose button the learner has pressed last. */
+  pressedAt = $state(-1);
+
   constructor(
     private readonly views: Views,
     private readonly view: ShownStep,
@@ -30,6 +33,7 @@ export class StepActions {
     await this.closeReplayAndCompare();
     await this.#saveFile();
     if (layout.isCompact && !layout.isReadingStep && !layout.hasPictureInStep) router.showTab('view');
+    this.pressedAt = this.view.at;
     await this.view.attempt(() => this.view.session.act());
     if (layout.isCompact && this.view.failure) router.showTab('lesson');
   }
