@@ -37,15 +37,33 @@ export class LessonPage {
   async predict(answer?: string | number | readonly string[]): Promise<void> {
     const ids = answer === undefined ? [] : [answer].flat();
     const choice = (at: number): string => (ids[at] === undefined ? '[data-choice][data-state=off]' : `[data-choice="${ids[at]}"]`);
-    const field = this.part('fieldset input');
+    const field = this.part('fieldset input:not([type=checkbox])');
     if ((await field.count()) > 0) {
       await field.fill(String(answer ?? 1));
       return field.press('Enter');
     }
+    if ((await this.part('fieldset [type=checkbox]').count()) > 0) return this.part('fieldset [type=checkbox]').first().check();
     const rows = await this.part('fieldset .lesson-row').all();
     const clicks =
       rows.length > 0 ? rows : Array.from({ length: (await this.part('fieldset .place').count()) || 1 }, () => this.part('fieldset'));
     for (const [at, group] of clicks.entries()) await group.locator(choice(at)).first().click();
+  }
+
+  /** Clicks the main button through the step's replay, if one is ahead. Returns the sentence of each beat. */
+  async stepThroughReplay(): Promise<string[]> {
+    const sentence = this.#page.locator('[data-sentence]');
+    const sentences = await sentence.allInnerTexts();
+    while ((await this.part('[data-in-replay]').count()) > 0) {
+      await this.button('continue').click();
+      sentences.push(...(await sentence.allInnerTexts()));
+    }
+    return sentences.map((text) => text.replace(/\s+/g, ' '));
+  }
+
+  /** Clicks the main button until the lesson has left this step, from 1. A verdict or a replay may come first. */
+  async leaveStep(step: number): Promise<void> {
+    const shown = this.#page.locator(`.lesson-column [data-step="${step}"]`);
+    while ((await shown.count()) > 0) await this.button('continue').click();
   }
 
   /** Shows the commands and checks of a finished step, if they're folded. */

@@ -113,8 +113,7 @@ async function follow(step: Step, place: string): Promise<void> {
 /** Clicks through the step's replay, if one opens, to the beat that shows the whole story. */
 async function finishReplay(): Promise<void> {
   await page.waitForTimeout(REPLAY_OPENS_MS);
-  const next = page.locator('[data-does=next-beat][aria-disabled=false]');
-  while ((await next.count()) > 0) await next.click();
+  await lesson.stepThroughReplay();
 }
 
 /** Waits for the step's key in the etcd view, which a phone only offers. */
@@ -152,7 +151,7 @@ async function play(id: string): Promise<void> {
       await shoot(`${place}-stuck`);
       await playSolution();
     }
-    if (step.scene?.replay === 'beats') await finishReplay();
+    if (step.scene?.replay) await finishReplay();
     if (step.scene?.etcd) await showKey();
     await shoot(`${place}-after`);
     await lesson.uncover();

@@ -61,7 +61,7 @@ test.skipIf(!node)('npm start builds and serves the lab, and lesson 1 plays to i
     await commands.at(-1)!.locator('[data-does=run]').click();
     await lesson.passed();
     await lesson.part('[data-verdict]').first().waitFor();
-    await lesson.button('continue').click();
+    await lesson.leaveStep(at + 1);
   }
   await page.locator('.lesson-summary').waitFor();
 

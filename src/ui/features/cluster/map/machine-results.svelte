@@ -8,14 +8,21 @@
   /** How far a label reaches into its machine's box, and how far it stays from the corner. */
   const OVERLAP_PX = 4;
   const LABEL_PX = 20;
+  /** A card at the top of the map has no room above it, so its label goes inside, at the right. */
+  const BELOW_NAME_PX = 28;
 </script>
 
 {#each results as { machine, text, isBad } (machine)}
   {@const box = boxes.boxes.get(machine) ?? (machine === 'load-balancer' ? boxes.boxes.get('/endpoint') : undefined)}
   {#if box}
-    {@const hasRoomAbove = box.y + OVERLAP_PX >= LABEL_PX}
-    {@const topPx = hasRoomAbove ? box.y + OVERLAP_PX - LABEL_PX : box.y + box.height - OVERLAP_PX}
-    <p class:bad={isBad} data-result-of={machine} style:left="{box.x + OVERLAP_PX}px" style:top="{topPx}px">
+    {@const isInside = box.y + OVERLAP_PX < LABEL_PX}
+    <p
+      class:bad={isBad}
+      class:inside={isInside}
+      data-result-of={machine}
+      style:left="{isInside ? box.x + box.width - OVERLAP_PX : box.x + OVERLAP_PX}px"
+      style:top="{isInside ? box.y + BELOW_NAME_PX : box.y + OVERLAP_PX - LABEL_PX}px"
+    >
       <span class="visually-hidden">{machine}:</span><Icon name={isBad ? 'X' : 'Check'} />{text}
     </p>
   {/if}
@@ -35,6 +42,9 @@
     color: var(--panel);
     font-weight: 600;
     white-space: nowrap;
+  }
+  .inside {
+    translate: -100% 0;
   }
   .bad {
     background: var(--bad);

@@ -76,6 +76,7 @@
   }
 
   function keepInView(): void {
+    if (!root) return;
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
     // A command that led up to the prediction is behind the learner once they've made it.
     const isBehind = step.guess && !view.needsGuess && view.keysIn(text.slice(0, before.guess)).includes(view.runs.latest ?? '');

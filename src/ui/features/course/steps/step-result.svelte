@@ -51,7 +51,7 @@
       <Icon name="Check" />
       {texts.step.complete}
     </p>{/if}
-  {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay && router.replay}<p class="soft" data-unspoken>
+  {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay && router.replay}<p class="soft" data-replaying data-unspoken>
       {texts.step.replaying[replay]}
     </p>{:else if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay(replayOf(replay))}
       >{texts.step.replay[replay]}</Button

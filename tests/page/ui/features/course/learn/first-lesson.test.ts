@@ -78,6 +78,7 @@ describe('Learn', () => {
     await step('a step is passed by its buttons, and shows how the prediction turned out', async () => {
       expect(await lesson.part('[data-checks]').count()).toBe(0);
       expect(await lesson.part('[data-term=cluster]').getAttribute('aria-description')).toMatch(/^[^`*]+\.$/);
+      expect(await part('.map [data-component=kubelet]').count()).toBe(0);
       // The question is answered on the map, by key and by click, and nothing else is singled out meanwhile.
       await part('.map [data-machine=control-plane] > .title').press('Enter');
       await expect.poll(() => lesson.part('[data-state=on]').getAttribute('data-choice')).toBe('3');
@@ -94,9 +95,10 @@ describe('Learn', () => {
       expect(verdict).toMatch(/^Not quite\. The answer: \w/);
       for (const words of ['NAME STATUS ROLES', 'Mark 1:', `Step complete: ${first.steps[0]!.title}`, verdict, 'Why.'])
         await hearsOnce(open.page, words);
-      await says('[data-spot=lit][data-machine=worker-1][data-component=kubelet]').toContain('makes this a node');
+      await says('[data-spot=lit][data-machine=control-plane][data-component=kubelet]').toContain('kubelet');
       await says('[data-spot=lit][data-component=kube-apiserver]').toContain('listed 3 nodes');
-      expect(await part('.map [data-component=kube-scheduler]').count()).toBe(0);
+      // The only scheduler has no rival, so its tile has no role.
+      await says('.map [data-component=kube-scheduler]').not.toContain('active');
       expect(await seriousViolations(open.page)).toEqual([]);
     });
 
@@ -145,7 +147,7 @@ describe('Learn', () => {
       await rate().toBe(0);
       await lesson.button('back').click();
       await lesson.unfold();
-      await lesson.run(lesson.commands.last());
+      await lesson.run(lesson.commands.nth(1));
       await rate().toBe(1);
       await expect.poll(() => speech(open.page)).toMatch(/hello-[^]*Mark \d: /);
     });
@@ -164,7 +166,6 @@ describe('Learn', () => {
       await open.page.evaluate(() => (location.hash = 'map'));
       await part('.map').first().waitFor();
       await button('Lab').click();
-      await button('Open my cluster').click();
       await says('.page > header').toMatch(/2 of 2 nodes/);
       expect(open.page.url()).not.toContain('lesson');
       expect(await part('[data-does=clock]').innerText()).toContain('0.5×');

@@ -43,7 +43,7 @@ describe('the path, played in the page', () => {
     });
   const pace = (rate: number) => open.page.evaluate((wanted) => lab.time.setRate(wanted), rate);
 
-  async function play({ guess, solutions: [plays = []], checks, why }: Step, at: number): Promise<void> {
+  async function play({ guess, solutions: [plays = []], checks }: Step, at: number): Promise<void> {
     // After the last step, this would slow down the setup of "Your turn", which may have minutes to skip.
     if (at > 0) await pace(1);
     await shown.atStep(at + 1);
@@ -51,7 +51,7 @@ describe('the path, played in the page', () => {
     for (const [index, each] of plays.entries()) {
       if (each.do === 'guess') continue;
       // A step's replay pauses the cluster, and the rest of the solution needs it running.
-      if ((await shown.part('[data-passed=true] [data-does=replay]').count()) > 0) break;
+      if ((await shown.part('[data-passed=true] :is([data-does=replay], [data-replaying])').count()) > 0) break;
       if (each.do === 'act') await shown.button('act').click();
       else
         await course.evaluate(({ present }, [step, one]) => present!.session.play([present!.lesson.steps[step]!.solutions[0]![one]!]), [
@@ -64,7 +64,7 @@ describe('the path, played in the page', () => {
     if (checks.length > 0) await pace(RATE);
     else if (!guess || 'choices' in guess) await shown.button('continue').click();
     await standing().toContain(`"step":${at + 1},`);
-    if (checks.length > 0 || guess || why.length > 0) await shown.button('continue').click();
+    await shown.leaveStep(at + 1);
   }
 
   beforeAll(async () => {

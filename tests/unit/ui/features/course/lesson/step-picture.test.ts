@@ -14,6 +14,13 @@ test("doesn't widen a part that the focus picks by a value", () => {
   expect(pictureOf("parts: [worker/kubelet]\nfocus: '{{ etcd.leader }}/kubelet'").pointedAt).toEqual([]);
 });
 
+test('leaves out what a step reveals until its answer is locked', () => {
+  const lesson = read(`## A${fence('scene', 'parts: [etcd, kubelet]\nreveals: kubelet\nfocus: [kubelet]')}`);
+  expect(stepPicture(lesson, 0, true)).toMatchObject({ parts: ['etcd'], pointedAt: [] });
+  expect(stepPicture(lesson, 0, false)).toMatchObject({ parts: ['etcd', 'kubelet'], pointedAt: ['kubelet'] });
+  expect(() => pictureOf('parts: [etcd]\nreveals: kubelet')).toThrow('"kubelet" isn\'t in the step\'s `parts`');
+});
+
 test.each([
   ['show: cluster', 'lessons/own.md', TILE_DETAILS],
   ['parts: [etcd]', 'lessons/own.md', []],
