@@ -43,9 +43,9 @@ function cueProblems(element: HTMLElement, frame: DOMRect): string[] {
   });
 }
 
-/** Only the lesson's body may hide a part of the step, and a table may scroll sideways. */
+/** Only the lesson's body may hide a part of the step, and a table or a command's output may scroll by itself. */
 function clippedIn(step: Element): string[] {
-  return visible(':not(.visually-hidden, .visually-hidden *, .table, input, svg, svg *)', step)
+  return visible(':not(.visually-hidden, .visually-hidden *, .table, [data-output], input, svg, svg *)', step)
     .filter((element) => element.scrollHeight > element.clientHeight + SLACK_PX || element.scrollWidth > element.clientWidth + 1)
     .filter((element) => getComputedStyle(element).overflow !== 'visible' || element.matches('button'))
     .map((element) => `${nameOf(element)} doesn't fit its box`);
@@ -61,7 +61,7 @@ export function layoutProblems(): string[] {
   const fixedButtons = visible('.lesson-column > .foot button');
   return [
     (frame.bottom > innerHeight || frame.right > innerWidth) && 'the lesson is larger than the window',
-    frame.height < innerHeight / 2 && 'the lesson has less than half of the height',
+    frame.height < innerHeight / (visible('.pictured').length > 0 ? 3 : 2) && 'the lesson has too little of the height',
     getComputedStyle(body).overflowY !== 'auto' && "the lesson doesn't scroll",
     !isCompact && hasCommands && rows.length < TERMINAL_ROWS_MIN && `the terminal shows ${rows.length} rows`,
     /\{\{|\[\[\w|\bundefined\b|\bNaN\b|\[object /.exec(

@@ -69,6 +69,7 @@ async function checkUnfolded(): Promise<void> {
 
 async function answer(guess: Guess, session: RecordedSession): Promise<void> {
   if (!('choices' in guess)) return session.guess(1);
+  if (guess.kind === 'rows' && guess.isChecklist) return click('[data-choice] input');
   const count = guess.choices.length * (guess.kind === 'rows' ? guess.rows.length : 1);
   await until(`the question doesn't show ${count} choices`, () => visible('[data-choice]').length === count);
   if (guess.kind === 'rows') for (const row of visible('.lesson-row')) await click('[data-choice]', row);

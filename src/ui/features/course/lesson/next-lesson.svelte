@@ -70,7 +70,7 @@
     const track = trackOf(next.part);
     const otherTrack = track === trackOf(view.lesson.part) ? [] : [homeTexts().tracks[track].title];
     const lead = [texts.upNext, ...otherTrack, at ? place(at.place, at.count) : deeper, homeTexts().path.minutes(next.minutes)].join(' · ');
-    const button = otherTrack.length > 0 ? texts.nextTrack : texts.next;
+    const button = otherTrack.length > 0 && view.lesson.part === 'first-chapter' ? texts.nextTrack : texts.next;
     return { does: 'next-lesson', lead, title: next.title, button, open: () => openLesson(views, next.id) };
   }
 

@@ -382,12 +382,13 @@ export class LessonView {
   }
 
   /**
-   * Explains why a check hasn't passed. While the learner is following the step's instructions, it returns undefined until they've done
+   * Explains why a check hasn't passed. While the learner is following the step's instructions, it returns undefined until they've tried
    * all of them.
    */
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
-    const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
+    const hasTriedAll = this.tasksLeft.every((task) => this.runs.needsRepeat(task) && !this.runs.isBusy(task));
+    const isDue = this.isOpen && (hasTriedAll || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
     return isDue ? this.session.explain(check, activeLanguage()) : undefined;
   }
 

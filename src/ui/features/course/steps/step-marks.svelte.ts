@@ -140,7 +140,7 @@ export class StepMarks {
 
   #reveal(mark: StepMark, isChosen: boolean): void {
     const view = this.#view;
-    const isThere = view.isOutputInText || view.runs.shellOf(mark.key)?.revealMark(mark, isChosen) === true;
+    const isThere = view.runs.shellOf(mark.key)?.revealMark(mark, isChosen) === true || view.isOutputInText;
     this.selection = { mark, isChosen, isGone: isChosen && !isThere };
     if (!isChosen) return;
     if (isThere) view.actions.showOutput();

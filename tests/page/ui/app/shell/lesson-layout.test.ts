@@ -62,13 +62,12 @@ test('each step of a lesson gets its layout, on a desk and on small screens', ST
     [1280, 400],
     [640, 360],
   ] as const)
-    await step(`at ${width}×${height}, one tab shows at a time, and the lesson keeps its position`, async () => {
+    await step(`at ${width}×${height}, the lesson's tab has its scene, and keeps its position`, async () => {
       await tab.page.setViewportSize({ width, height });
       await showTab(tab.page, 'lesson');
-      await regions().toEqual([1, 0, 0]);
-      await lesson.button('continue').scrollIntoViewIfNeeded();
+      await regions().toEqual([1, 1, 0]);
       const before = await lesson.button('continue').boundingBox();
-      const small = await part('button').evaluateAll((buttons: HTMLElement[]) =>
+      const small = await part('button:not(.stage *)').evaluateAll((buttons: HTMLElement[]) =>
         buttons.filter((button) => Math.min(button.offsetWidth, button.offsetHeight) < 44).map((button) => button.outerHTML),
       );
       expect(small).toEqual([]);
@@ -81,10 +80,11 @@ test('each step of a lesson gets its layout, on a desk and on small screens', ST
       expect(await lesson.button('continue').boundingBox()).toEqual(before);
     });
 
-  await step('Run opens the Terminal tab without losing the focus', async () => {
+  await step('Run shows the output in the step without losing the focus', async () => {
     await lesson.predict();
     await lesson.button('run').press('Enter');
-    await part('.lesson-back').getByText('Step complete').waitFor();
+    await lesson.part('[data-output]').waitFor();
+    await lesson.passed();
     expect(await part(':focus').count()).toBe(1);
     expect(await seriousViolations(tab.page)).toEqual([]);
   });

@@ -242,7 +242,7 @@ describe('on another visit', () => {
     await hash().toBe('#learn/quiz/control-plane');
   });
 
-  test('the first chapter leads the Learn page, and its last lesson leads to new material', async () => {
+  test('the first chapter leads the Learn page, and its last lesson leads to the next track', async () => {
     const chapter = lessons.filter(({ part }) => part === 'first-chapter');
     await openWithProgress('', { lessons: Object.fromEntries(chapter.map(({ id }, at) => [id, lesson(1, true, at + 1)])) });
     await openLearn();
@@ -250,7 +250,7 @@ describe('on another visit', () => {
     await says('[data-track=architecture]').toContain('Not started');
     await tab.openLesson('tour-topologies');
     await tab.page.evaluate(() => recordings.walkLesson(false));
-    await says('.lesson-summary .card').toBe('Up next · Architecture · Lesson 2 of 18 · 11 min Three ways to use one API');
+    await says('.lesson-summary .card').toBe('Up next · Architecture · Lesson 1 of 18 · 10 min Meet the components');
   });
 
   test('a review has at most 20 questions, offers the rest afterward, and has five when none is due', async () => {

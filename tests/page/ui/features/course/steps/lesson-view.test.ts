@@ -314,13 +314,14 @@ describe('the lesson view', () => {
       await run(0).click();
       await waits('ready').getByRole('button', { name: 'Run it anyway' }).click();
       await textOf(part('.xterm-rows')).toContain('666');
-      await left().toBe('1 command left');
+      await textOf(command(0)).toContain('This command ran too early.');
+      await left().toBe('2 commands left');
       await open.page.evaluate(() => lab.time.setRate(0));
       await part('.terminal .paused').waitFor();
       await run(1).click();
       await waits('paused').getByRole('button', { name: 'Resume' }).click();
       await textOf(command(1)).toContain('The command failed with exit code 1.');
-      await left().toBe('1 check left');
+      await textOf(run(1)).toBe('Run again');
     });
 
     await step('opens a hint, and checks again after a forbidden change is gone', async () => {
@@ -365,7 +366,7 @@ describe('the lesson view', () => {
     await step('sums up the predictions, and leads to the next lesson', async () => {
       await textOf(lesson.part('[data-predictions] summary')).toBe('Your predictions: 3 of 6 correct');
       await textOf(lesson.part('.lesson-summary .card')).toBe(
-        'Up next · The architecture in 30 minutes · Lesson 1 of 7 · 6 min What runs a cluster?',
+        'Up next · The architecture in 30 minutes · Lesson 1 of 7 · 7 min What runs a cluster?',
       );
       await lesson.button('next-lesson').click();
       await open.page.waitForURL(/lesson=tour-components/);

@@ -11,7 +11,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { terminalMenu } from '../../../../dock.ts';
+import { showTab, terminalMenu } from '../../../../dock.ts';
 import { isMarkInView, markProblems } from '../../../../evidence.ts';
 import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
@@ -128,9 +128,11 @@ test('a lesson’s marks stay with their output in the terminal', STORY, async (
     await part('[data-mark-gone]').waitFor();
   });
 
-  await step('on a phone, Run opens the terminal below the first sentence', async () => {
+  await step('on a phone, the output is in the step, and the Terminal tab has it below the first sentence', async () => {
     await open.page.setViewportSize({ width: 360, height: 740 });
-    await clickRun(0);
+    await lesson.run(lesson.commands.first());
+    await lesson.part('[data-output] [data-mark~="1"]').waitFor();
+    await showTab(open.page, 'terminal');
     for (const [at, sentence] of ['1 The scheduler chose a node.', '2 It chose the worker node.', '3 This is its image.'].entries()) {
       await textOf('[data-current-mark]').toBe(sentence);
       await shows(at + 1);
@@ -170,12 +172,13 @@ test('a lesson’s marks stay with their output in the terminal', STORY, async (
     await shows(3);
   });
 
-  await step('a passed step keeps its sentences after a reload, and the open step waits for output', async () => {
+  await step('a reload discards the output, and its sentences with it', async () => {
     await open.reload();
     await part('.lesson-column[data-phase=working]').waitFor();
     // The reload may come before the click on Back has been stored.
     if (await lesson.part('[data-step="2"]').isVisible()) await lesson.button('back').click();
-    await textOf('[data-marked]').toMatch(/^Scheduled: The scheduler chose a node\. to worker-1: It chose .* last column\.$/);
+    await lesson.passed();
+    expect(await part('[data-marked]').count()).toBe(0);
     await lesson.button('continue').click();
     await lesson.atStep(2);
     expect(await part('[data-marked]').count()).toBe(0);
