@@ -3,9 +3,30 @@ import { commandsIn } from './file/commands.ts';
 import type { Command, Step } from './file/lesson.ts';
 import type { LessonSession } from './session.ts';
 
-/** Whether a command ended with an error that its lesson doesn't expect. A watch always ends with one. */
-export const hasFailed = ({ output }: Command, exitCode: number | undefined): boolean =>
-  Boolean(exitCode) && !output?.fails && !output?.runsUntilStopped;
+/** The exit code after Ctrl+C. */
+const INTERRUPTED = 130;
+const KUBECTL_ERROR = /^(?:Error from server|The connection to the server|Unable to connect to the server)/;
+
+/**
+ * Whether a command ended with an error that its lesson doesn't expect. A watch always ends with one. A command that is meant to fail
+ * hasn't shown that yet if it was interrupted.
+ */
+export function hasFailed({ text, output }: Command, exitCode: number | undefined, printed = ''): boolean {
+  if (exitCode === undefined || output?.runsUntilStopped) return false;
+  if (output?.fails) return exitCode === INTERRUPTED;
+  // A pipeline has the exit code of its last command, which hides an error of the kubectl before it.
+  const isPipedKubectl = /^kubectl .* \| /.test(text.filter((part) => typeof part === 'string').join(''));
+  return exitCode !== 0 || (isPipedKubectl && KUBECTL_ERROR.test(printed));
+}
+
+/**
+ * Whether a command's error only says that its work is done, so that offering it again would never end. The run that did the work may have
+ * been too early, or before a reload.
+ */
+export function isAlreadyDone(line: string, output: string): boolean {
+  if (/\b(?:delete|mv)\b/.test(line)) return /\(NotFound\)|cannot stat/.test(output);
+  return /already exists|already assigned|is reserved for/.test(output);
+}
 
 /** Whether a command of the open step would run before its `ready` condition, the step's button, or a change that comes before it. */
 export function isTooEarly(session: LessonSession, step: Step, command: Command, hasRun: (earlier: Command) => boolean): boolean {
@@ -17,5 +38,6 @@ export function isTooEarly(session: LessonSession, step: Step, command: Command,
   if (followsButton && !hasActed && !isActing && !isDoneByHand) return true;
   const commands = commandsIn(step.text, false);
   const place = commands.indexOf(command);
-  return commands.some((earlier, at) => at < place && !hasRun(earlier) && session.coach.isChangeMissing(at));
+  // A command that is meant to fail changes nothing.
+  return commands.some((earlier, at) => at < place && !earlier.output?.fails && !hasRun(earlier) && session.coach.isChangeMissing(at));
 }
