@@ -4,13 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { lessonHeads } from '#lessons';
 import { recordLesson, type RecordedRun } from '../recordings/lesson.ts';
 import { saveRecording } from '../recordings/store.ts';
-
-/** Hides what depends on timing and chance: generated names, ids, addresses, ages and all but single digits. */
-const masked = (words: string): string =>
-  words
-    .replace(/-[bcdfghj-np-tv-xz24-9]{5,10}\b/g, '-#')
-    .replace(/[\w.:+=-]{2,}/g, (word) => (/\d/.test(word) ? `${/^[a-z-]*[-=]/i.exec(word)?.[0] ?? ''}#` : word))
-    .replace(/\s+/g, ' ');
+import { masked } from './masked.ts';
 
 const describeMark = ({ note, words }: RecordedRun['marks'][number]): string =>
   `${note.slice(0, 50)} → ${words.length > 1 ? 'several: ' : ''}${[...new Set(words.map(masked))].sort().join(' | ').slice(0, 80)}`;
