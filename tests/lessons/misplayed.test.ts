@@ -25,6 +25,7 @@ const NEEDS_RESET: Readonly<Record<string, string>> = {
   'quorum-arithmetic, step 1, early': 'The third member is stopped before the write that needs it.',
   'quorum-arithmetic, step 1, out of order': 'The third member is stopped before the write that needs it.',
   'replace-an-etcd-member, step 3, out of order': 'In step 2, etcd accepts the spare member once the failed one is gone.',
+  'replace-an-etcd-member, step 4, out of order': "etcd's manifest is moved back before it's edited.",
   'scheduler-writes-a-name, step 1, early': 'The pod starts before the kubelets freeze.',
   'snapshot-and-restore, step 4, out of order': "etcd's manifest is moved back before it's edited.",
   'write-a-scheduler, step 2, early': 'The first version of the script misses a pod that is older than its watch.',

@@ -24,7 +24,7 @@ export function hasFailed({ text, output }: Command, exitCode: number | undefine
  * been too early, or before a reload.
  */
 export function isAlreadyDone(line: string, output: string): boolean {
-  if (/\b(?:delete|mv)\b/.test(line)) return /\(NotFound\)|cannot stat/.test(output);
+  if (/\b(?:delete|remove|mv)\b/.test(line)) return /\(NotFound\)|member not found|cannot stat/.test(output);
   return /already exists|already assigned|is reserved for/.test(output);
 }
 
