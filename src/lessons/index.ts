@@ -40,7 +40,7 @@ export { lessonHeads, lessonOf } from './content/library.ts';
 export { searchableCourse, type Searchable } from './content/searchable.ts';
 export { commandsIn, setsOwnPace } from './engine/file/commands.ts';
 export { findMark, marksOf, type MarkRange } from './engine/file/marks.ts';
-export { hasFailed, isAlreadyDone, isTooEarly } from './engine/command-verdict.ts';
+export { hasFailed, isTooEarly, needsRepeat } from './engine/command-verdict.ts';
 export { PlayError } from './engine/play.ts';
 export { TaskSession } from './engine/practice/task-session.ts';
 export { allSteps, readsGuess, stepAt, type Play } from './engine/file/lesson.ts';

@@ -6,6 +6,7 @@
 // @covers src/lessons
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, lineText, marksOf, type Command, type Lesson, type Step } from '#lessons';
+import { outlineOf } from '../../src/lessons/engine/file/targets.ts';
 import { isSampled } from '../sample.ts';
 import { masked } from './masked.ts';
 import { LessonTab, LIMIT_MS, StepPage, tasksOf, type Run, type Task, type Typing } from './step-page.ts';
@@ -35,17 +36,6 @@ const NEEDS_RESET: Readonly<Record<string, string>> = {
 /** Of those, the ones for which the learner has to reset the step before. */
 const SPOILED_BY_PREVIOUS_STEP = ['replace-an-etcd-member, step 3, out of order'];
 
-/** The misplayed steps that pass, but with a command that can't succeed anymore and so stays on offer, and why. */
-const STAYS_OFFERED: Readonly<Record<string, string>> = {
-  'add-ons-are-guests, step 2, out of order': 'The pod is deleted before its log is read.',
-  'network-policies, step 1, early': 'The policy blocks the request that shows the state before it.',
-  'network-policies, step 1, out of order': 'The policy blocks the request that shows the state before it.',
-  'race-of-loops, step 4, out of order': "Step 3's undo works before the pause, and renumbers the revision.",
-  'rbac, step 4, out of order': "The binding is deleted before it's examined.",
-  'replace-an-etcd-member, step 4, early': 'A learner can be promoted only once.',
-  'secrets-are-base64, step 5, out of order': "The old revision is compacted before it's read.",
-};
-
 /** The lessons whose Run buttons don't pass their steps. */
 const ASKS_FOR_OWN_COMMANDS = ['find-the-fault'];
 
@@ -71,11 +61,6 @@ interface Ordinary {
 interface Setback {
   readonly kind: 'needs a reset' | 'stays offered';
   readonly detail: string;
-}
-
-function knownSetback(place: string): Setback['kind'] | undefined {
-  if (place in NEEDS_RESET) return 'needs a reset';
-  return place in STAYS_OFFERED ? 'stays offered' : undefined;
 }
 
 const isCommand = (task: Task): task is Command => task !== 'button';
@@ -227,11 +212,12 @@ function aroundButton(tasks: readonly Task[]): [Command[], Command[]] {
   return [tasks.slice(0, at).filter(isCommand), tasks.slice(at).filter(isCommand)];
 }
 
-/** Makes kubectl and Helm fail for want of a kubeconfig. It interrupts any other command, and one that is meant to fail anyway. */
-function failing({ text: [first], output }: Command): Typing {
-  const needsKubeconfig = typeof first === 'string' && /^(?:kubectl|helm) (?!config)/.test(first) && !/&\s*$/.test(first);
+/** Makes kubectl and Helm fail for want of a kubeconfig. It interrupts any other command, a pipeline, and one that fails anyway. */
+function failing({ text, output }: Command): Typing {
+  const line = outlineOf(text);
+  const needsKubeconfig = /^(?:kubectl|helm) (?!config)/.test(line) && !/&\s*$|\|/.test(line);
   if (output?.fails || !needsKubeconfig) return { patienceMs: 0 };
-  return { sabotage: (line) => `(export KUBECONFIG=/dev/null\n${line}\n)` };
+  return { sabotage: (typed) => `(export KUBECONFIG=/dev/null\n${typed}\n)` };
 }
 
 const MISPLAYS: Readonly<Record<string, Misplay>> = {
@@ -292,7 +278,7 @@ async function play(lesson: Lesson, ordinary: Map<string, Ordinary>, name?: stri
       if (misplay && suits(at)) await misplay.play(learner, learner.page.tasks);
       const setback = await learner.finish();
       const place = `${lesson.id}, step ${at + 1}, ${name}`;
-      const known = knownSetback(place);
+      const known = place in NEEDS_RESET ? 'needs a reset' : undefined;
       if (setback?.kind !== known) problems.push(`step ${at + 1} ${setback?.kind ?? `no longer ${known}`}\n${setback?.detail ?? ''}`);
       if (setback?.kind !== 'needs a reset') continue;
       const from = SPOILED_BY_PREVIOUS_STEP.includes(place) ? at - 1 : at;

@@ -6,9 +6,9 @@ import {
   commandsIn,
   findMark,
   hasFailed,
-  isAlreadyDone,
   isTooEarly,
   marksOf,
+  needsRepeat,
   type Command,
   type Lesson,
   type LessonSession,
@@ -121,8 +121,8 @@ export class StepPage {
   /** What the page still offers: whatever follows the last thing that's done, and the commands that have to be repeated. */
   get tasksLeft(): Task[] {
     const lastDone = this.tasks.findLastIndex((task) => (task === 'button' ? this.tab.session.state.hasActed : this.counts(task)));
-    const needsRepeat = (task: Task): boolean => task !== 'button' && this.#latest.has(task) && !this.counts(task);
-    return this.tasks.filter((task, at) => at > lastDone || needsRepeat(task));
+    const isFlawed = (task: Task): boolean => task !== 'button' && this.#latest.has(task) && !this.counts(task);
+    return this.tasks.filter((task, at) => at > lastDone || isFlawed(task));
   }
 
   /** Lets time pass until the condition is true, or for `limitMs`. Returns whether it's true. */
@@ -155,7 +155,8 @@ export class StepPage {
     const { session, visit } = this.tab;
     const line = session.textOf(command.text, this.at);
     if (line === undefined) return;
-    const isRepeat = this.counts(command);
+    const standing = this.counts(command) ? 'counted' : 'flawed';
+    const earlier = this.#latest.has(command) ? standing : 'none';
     const startMs = visit.lab.time.now;
     const aborter = new AbortController();
     let isEarly = this.#isEarly(command);
@@ -180,9 +181,9 @@ export class StepPage {
     const { exitCode } = await running;
     const durationMs = visit.lab.time.now - startMs;
     session.noteCommand({ line, exitCode, output });
-    const isFlawed = isEarly || hasFailed(command, exitCode, output);
+    const isFlawed = isEarly || hasFailed(command, exitCode);
     const captions = isFlawed ? [] : await this.#findCaptions(command, output);
-    const counts = !isFlawed || isRepeat || (!isEarly && isAlreadyDone(line, output));
+    const counts = !isFlawed || !needsRepeat(isEarly ? 'early' : 'failed', earlier);
     const run = { command, line, output, durationMs, counts, captions };
     this.#latest.set(command, run);
     this.onRun(run);

@@ -5,27 +5,22 @@ import type { LessonSession } from './session.ts';
 
 /** The exit code after Ctrl+C. */
 const INTERRUPTED = 130;
-const KUBECTL_ERROR = /^(?:Error from server|The connection to the server|Unable to connect to the server)/;
 
 /**
  * Whether a command ended with an error that its lesson doesn't expect. A watch always ends with one. A command that is meant to fail
  * hasn't shown that yet if it was interrupted.
  */
-export function hasFailed({ text, output }: Command, exitCode: number | undefined, printed = ''): boolean {
+export function hasFailed({ output }: Command, exitCode: number | undefined): boolean {
   if (exitCode === undefined || output?.runsUntilStopped) return false;
-  if (output?.fails) return exitCode === INTERRUPTED;
-  // A pipeline has the exit code of its last command, which hides an error of the kubectl before it.
-  const isPipedKubectl = /^kubectl .* \| /.test(text.filter((part) => typeof part === 'string').join(''));
-  return exitCode !== 0 || (isPipedKubectl && KUBECTL_ERROR.test(printed));
+  return output?.fails ? exitCode === INTERRUPTED : exitCode !== 0;
 }
 
 /**
- * Whether a command's error only says that its work is done, so that offering it again would never end. The run that did the work may have
- * been too early, or before a reload.
+ * Whether to ask for a command again after a flawed run. A failed one is asked for only once, because the run before it may have done its
+ * work, as with `kubectl create`.
  */
-export function isAlreadyDone(line: string, output: string): boolean {
-  if (/\b(?:delete|remove|mv)\b/.test(line)) return /\(NotFound\)|member not found|cannot stat/.test(output);
-  return /already exists|already assigned|is reserved for/.test(output);
+export function needsRepeat(flaw: 'early' | 'failed', earlier: 'none' | 'flawed' | 'counted'): boolean {
+  return flaw === 'early' ? earlier !== 'counted' : earlier === 'none';
 }
 
 /** Whether a command of the open step would run before its `ready` condition, the step's button, or a change that comes before it. */

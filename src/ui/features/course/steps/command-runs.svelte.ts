@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import { chainedIn, hasFailed, isSameCommand, setsOwnPace, type Command, type LessonSession } from '#lessons';
+import { chainedIn, hasFailed, isSameCommand, needsRepeat, setsOwnPace, type Command, type LessonSession } from '#lessons';
 import { CommandRunner, TICK_MS } from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
@@ -45,8 +45,8 @@ interface ShownStep {
 interface Run {
   readonly block: Command | undefined;
   readonly mistiming: 'early' | 'late' | undefined;
-  /** Whether a run before this one counted. Repeating a command that has done its work may fail, as `kubectl create` does. */
-  readonly isRepeat: boolean;
+  /** How the run before this one went. */
+  readonly earlier: 'none' | 'flawed' | 'counted';
   readonly command: ShellCommand;
   readonly shell: Shell | undefined;
   /** The lab time at which the run began. */
@@ -148,7 +148,7 @@ export class CommandRuns {
   needsRepeat(key: string): boolean {
     const flaw = this.flawOf(key);
     if (flaw === undefined || flaw === 'late' || this.#session.lesson.isPage) return false;
-    return !this.#runs.get(key)!.isRepeat;
+    return needsRepeat(flaw, this.#runs.get(key)!.earlier);
   }
 
   /** Whether a command has run as its step describes. */
@@ -254,10 +254,11 @@ export class CommandRuns {
 
   #recordRun(key: string, command: ShellCommand): void {
     this.#waitingSinceMs = this.#nowMs;
+    const standing = this.counts(key) ? 'counted' : 'flawed';
     this.#runs.set(key, {
       block: this.#step.commands.find((each) => each.key === key)?.block,
       mistiming: this.#step.mistiming(key),
-      isRepeat: this.counts(key),
+      earlier: this.#runs.has(key) ? standing : 'none',
       command,
       shell: this.#views.terminals.front,
       atMs: this.#nowMs,

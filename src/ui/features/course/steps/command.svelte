@@ -48,7 +48,7 @@
   const label = $derived.by(() => {
     if (obstacle) return texts.cancel;
     if (isBusy) return texts.stop;
-    return needsRepeat ? texts.runAgain : texts.run;
+    return needsRepeat || flaw === 'failed' ? texts.runAgain : texts.run;
   });
   let button = $state<HTMLElement>();
   let fields = $state<{ reportValidity(): boolean }>();

@@ -47,7 +47,7 @@ const HAPPENINGS = {
   },
   coach: {
     shows: '.lesson-column [data-coach]',
-    begin: () => new LessonPage(tab.page).type('kubectl anotate service web note=one-down --overwrite'),
+    begin: () => new LessonPage(tab.page).type('kubectl anotate service web note=$RANDOM --overwrite'),
     end: () => Promise.resolve(),
   },
   details: {
