@@ -14,10 +14,10 @@
   const { machine, name, widthPx, heightPx }: { machine: MachineInfo; name: string; widthPx: number; heightPx: number } = $props();
   const drawing = getDrawing();
   const { component: shown, style, acts, isDisplaced, kind } = $derived(componentDisplay(machine, name));
-  const label = $derived(componentLabel(shown));
   const isAlone = $derived(acts && !isDisplaced && hidesRole(drawing, name));
+  const label = $derived(isAlone ? style.label : componentLabel(shown));
   /** A tile doesn't say that it's running, or that it's off along with its machine. */
-  const isPlain = $derived(isOff(machine) || isAlone || (style.tone === 'serving' && label === style.label));
+  const isPlain = $derived(isOff(machine) || (style.tone === 'serving' && label === style.label));
   const stateMark = $derived(isPlain ? '' : style.mark);
   const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
   // Show the Lease even after its holder has died, because the standbys are waiting for it to expire.
