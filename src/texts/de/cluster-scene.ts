@@ -8,6 +8,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     starting: 'Der Cluster startet',
     resuming: 'Der Cluster wird geladen',
     hidden: (count, first) => (count === 1 ? `(${first} ist ausgeblendet)` : `(${count} Worker-Nodes sind ausgeblendet)`),
+    results: 'Jede Maschine zeigt ihr Ergebnis',
     notStarted: 'Der Cluster konnte nicht starten',
     missing: {
       everything: 'Auf diesen Maschinen kannst du einen Cluster bauen',

@@ -28,7 +28,7 @@ export const status: Catalogue['status'] = {
   noHolder: 'keine Maschine hält die virtuelle IP',
   unknownAddress: 'keine Maschine hat die IP aus deiner kubeconfig',
   noQuorum: 'Kein Quorum',
-  etcdDown: 'etcd ist ausgefallen',
+  planeDown: 'Control Plane ausgefallen',
   noLeader: 'Kein etcd-Leader',
   expired: 'Zertifikate abgelaufen',
   expiredOn: (machines) => `erneuere sie auf ${machines.join(', ')}`,

@@ -8,6 +8,7 @@ export const english = {
     starting: 'The cluster is starting',
     resuming: 'The cluster is loading',
     hidden: (count: number, first: string) => (count === 1 ? `(${first} isn’t shown)` : `(${count} worker nodes aren’t shown)`),
+    results: 'Each machine shows its result',
     notStarted: "The cluster couldn't start",
     missing: {
       everything: 'These machines are ready for you to build a cluster',

@@ -28,7 +28,7 @@ export const english = {
   noHolder: 'no machine holds the virtual IP',
   unknownAddress: 'no machine has the IP in your kubeconfig',
   noQuorum: 'No quorum',
-  etcdDown: 'etcd is down',
+  planeDown: 'Control plane down',
   noLeader: 'No etcd leader',
   expired: 'Certificates expired',
   expiredOn: (machines: readonly string[]) => `renew them on ${machines.join(', ')}`,

@@ -154,7 +154,7 @@ export function clusterStatus(input: StatusInput): ClusterStatus {
   if (reach.members > 0 && !reach.hasQuorum && !isFileMissing)
     return statusOf(
       'bad',
-      reach.members > 1 ? texts.noQuorum : texts.etcdDown,
+      reach.members > 1 ? texts.noQuorum : texts.planeDown,
       texts.membersAnswer(reach.together, reach.members),
       ...named,
     );

@@ -123,6 +123,8 @@ export async function walkLesson(session: RecordedSession, lab: RecordedLab, run
     try {
       if (at > 0) {
         lab.show(cluster);
+        // The verdict comes first if the step's commands haven't run.
+        if (visible('[data-passed=true] [data-result]').length === 0) await click('[data-does=continue]').then(nextFrame);
         await click('[data-does=continue]');
       }
       await until("the step doesn't open", () => visible(`[data-step="${at + 1}"][data-passed=false]`)[0]);

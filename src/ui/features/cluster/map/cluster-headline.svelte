@@ -13,7 +13,7 @@
 
   /** `hidden` are the machines that the map doesn't draw. */
   const { hidden = [] }: { hidden?: readonly string[] } = $props();
-  const { lab, learning } = getViews();
+  const { lab, learning, spotlight } = getViews();
   const diagnoses = followDiagnoses({ lab, learning });
   const leases = $derived.by(steady(() => leasesOfOthers(lab)));
   const facts = $derived({
@@ -29,7 +29,11 @@
     },
   });
   const cost = $derived(lab.visitors.record && visitorsHeadline(lab.visitors.record, lab.nowMs, facts.hidesCause));
-  const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : (cost ?? clusterHeadline(facts)));
+  const now = $derived.by(() => {
+    const { resuming, results } = clusterSceneTexts().headline;
+    if (lab.isResuming) return resuming;
+    return spotlight.results.length > 0 ? results : (cost ?? clusterHeadline(facts));
+  });
   /** The extra kinds to diagnose. Services need an extra watch, so they're skipped while the cluster has only system pods. */
   const services = $derived(facts.pods.every(isSystemPod) ? [] : (['Service'] as const));
   const diagnosis = $derived(

@@ -124,7 +124,7 @@
         {/if}
         {#if view.hasSummary && parameters.embed}<StorageWarning />{/if}
         {#if view.hasSummary}
-          <PredictionList />
+          {#if !endsChapter}<PredictionList />{/if}
           <div class="lesson-summary" tabindex="-1">
             <LessonRecap {lesson}
               >{#if endsChapter}<ChapterEnd />{/if}</LessonRecap

@@ -56,7 +56,7 @@
     const mayFold = step.checks.length > 0 && !view.isAtEnd && view.hasTerminal && !(parameters.embed && view.isOutputInText);
     if (isFinished || !mayFold || !view.hasResult) return;
     // A step can pass before its commands have run, and they're still worth running.
-    const hasRunAll = view.keysIn(text).every((key) => view.runs.counts(key));
+    const hasRunAll = view.keysIn(text).every((key) => view.runs.runOf(key) && !view.runs.flawOf(key));
     if (!hasRunAll || view.commands.some(({ key }) => view.runs.isBusy(key))) return;
     isFinished = true;
     if (root?.contains(document.activeElement)) void tick().then(() => focusNext(root));

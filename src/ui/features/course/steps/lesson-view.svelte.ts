@@ -77,7 +77,7 @@ export class LessonView {
   /** The index of the step whose result the learner has seen or asked for, or -1. */
   #revealedAt = $state(-1);
   /** The furthest step that has been on screen since the cluster was last restored. */
-  #furthest = 0;
+  #furthest = $state(0);
   readonly #passedTimes = new PassedTimes();
   /** The map item under the pointer or with the focus. */
   pointed = $state.raw<MapItem>();
@@ -102,7 +102,16 @@ export class LessonView {
     this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
-    $effect(() => void (this.#furthest = Math.min(Math.max(this.#furthest, this.at), this.now.step)));
+    $effect(
+      () =>
+        void (this.#furthest = Math.min(
+          Math.max(
+            untrack(() => this.#furthest),
+            this.at,
+          ),
+          this.now.step,
+        )),
+    );
     this.#passedTimes.follow(
       () => (this.isPrepared ? this.now.step + Number(this.now.yourTurn === 'passed') : undefined),
       () => views.lab.lab?.time.now ?? 0,
@@ -241,7 +250,8 @@ export class LessonView {
   get hasResult(): boolean {
     const isAwaited = ({ key, block }: StepCommand): boolean =>
       this.tasksLeft.includes(key) && !(block.output?.runsUntilStopped && this.runs.runOf(key));
-    return this.isPassed && (!this.step?.guess || this.#revealedAt === this.at || !this.commands.some(isAwaited));
+    const isRevealed = this.#revealedAt === this.at || this.at < this.#furthest;
+    return this.isPassed && (!this.step?.guess || isRevealed || !this.commands.some(isAwaited));
   }
 
   /** The replay that the passed step has opened, until its last beat. The main button steps through it, and the explanation follows. */

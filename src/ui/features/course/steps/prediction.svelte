@@ -64,7 +64,7 @@
     <legend class="ask" class:visually-hidden={guess.ask.length === 0}
       ><span class="fine-print kind">{kind}</span> <Line parts={guess.ask} {at} /></legend
     >
-    {#if guess.kind === 'rows' && guess.isChecklist}<GuessChecklist {guess} {at} {answer} {give} />
+    {#if guess.kind === 'rows' && guess.isChecklist}<GuessChecklist {guess} {at} {answer} {give} /><MoreCue of="choices" />
     {:else if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} /><MoreCue of="choices" />{:else}<GuessField
         {label}
         {guess}
