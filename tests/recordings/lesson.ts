@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { allSteps, commandsIn, findMark, lessonOf, lineText, marksOf, stepAt, type SessionState } from '#lessons';
 import { followText } from '../../src/authoring/check/lessons/run-buttons.ts';
 import { shownIn } from '../../src/lessons/engine/values.ts';
-import { stepScene } from '../../src/ui/features/course/lesson/step-scene.ts';
+import { stepScene } from '../../src/ui/features/course/steps/step-scene.ts';
 import { beginLesson, closeLearner, failOnFinding } from '../lessons/player.ts';
 import { stateRecorder, type ClusterState } from './cluster-state.ts';
 

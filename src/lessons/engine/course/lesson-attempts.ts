@@ -65,6 +65,10 @@ function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<StoredMa
   );
 }
 
+/** Whether a lesson whose guided steps are done leads to its next variant. `result` is how far "Your turn" has got. */
+const offersVariant = ({ variant, yourTurn }: Lesson, result: StoredMark['yourTurn']): boolean =>
+  variant !== undefined && (!yourTurn || typeof result === 'object');
+
 export class LessonAttempts {
   constructor(private readonly source: LessonSource) {}
 
@@ -96,7 +100,8 @@ export class LessonAttempts {
     // Compare with the saved progress only for the main attempt. An embedded frame's separate attempt isn't tracked there.
     const further = stored?.head.key === `lesson/${id}` && kept && isFurther(kept, stored) ? latest : undefined;
     if (!stored || (further && further.seed !== stored.head.seed)) {
-      const staysAtEnd = startsOver === 'with-next-variant' && kept?.isDone === true && !(await this.source.lesson(id, 0)).variant;
+      const staysAtEnd =
+        startsOver === 'with-next-variant' && kept?.isDone === true && !offersVariant(await this.source.lesson(id, 0), kept.yourTurn);
       const opening = await this.replay(id, step, showsEnd || staysAtEnd);
       return { ...opening, loss: keepsAttempts && step === undefined && opening.from.step > 0 ? 'gone' : undefined };
     }
@@ -115,8 +120,7 @@ export class LessonAttempts {
     const hasChanged = lacksStep || !matchesFingerprint(lesson, head.fingerprint);
     if (hasChanged || !matchesVersion(stored.snapshot.state.spec, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
-    const isDone = !lesson.yourTurn || typeof yourTurn === 'object';
-    const isOver = { 'after-steps': true, 'with-next-variant': isDone && lesson.variant !== undefined, never: false }[startsOver];
+    const isOver = { 'after-steps': true, 'with-next-variant': offersVariant(lesson, yourTurn), never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // Take the wrong answers and hints from the saved progress, which is written sooner than the cluster and may have one more.
     const { refused, hints } = latest?.seed === head.seed ? latest : {};

@@ -10,8 +10,8 @@ import { steady } from '../../../state/updates/steady.ts';
 import { followDrill } from './follow-drill.svelte.ts';
 import { stepPicture } from './step-picture.ts';
 import { replayOf } from '../../../state/router/route.ts';
-import { evidenceOf, hidesVisitors, needsTerminal, showsVisitors, stepScene } from './step-scene.ts';
-import { checklistOf, markedSpots, rowResults } from './step-results.ts';
+import { evidenceOf, hidesVisitors, needsTerminal, showsVisitors, stepScene } from '../steps/step-scene.ts';
+import { checklistOf, markedSpots, rowResults } from '../steps/step-results.ts';
 import { stepSpots } from './step-spots.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Works out what the map draws for a step. It changes only when the step's answer is locked. Pure. */
 import { allSteps, isOwnLesson, type Lesson, type Template } from '#lessons';
 import { TILE_DETAILS, type StepPicture } from '../../../model/step-picture.ts';
-import { showsVisitors } from './step-scene.ts';
+import { showsVisitors } from '../steps/step-scene.ts';
 
 /** Returns a target's text up to its first value. If the value names the machine, the target stands for every machine. */
 function fixedPart(target: Template): string {

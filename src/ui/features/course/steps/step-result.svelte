@@ -5,8 +5,8 @@
   import { getViews } from '../../../state/context.ts';
   import { replayOf } from '../../../state/router/route.ts';
   import Lazy from '../../../components/lazy.svelte';
-  import { checklistOf } from '../lesson/step-results.ts';
-  import { evidenceOf } from '../lesson/step-scene.ts';
+  import { checklistOf } from './step-results.ts';
+  import { evidenceOf } from './step-scene.ts';
   import Blocks from './blocks.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import Outcomes from './outcomes.svelte';

@@ -22,9 +22,10 @@ interface Stored {
   /** The index of the step that was on screen. */
   readonly shown?: number;
   readonly yourTurn?: 'open' | typeof PASSED_TURN;
+  readonly hasVariants?: boolean;
 }
 
-function openingsWith({ progress: count, cluster, shown, yourTurn }: Stored): LessonAttempts {
+function openingsWith({ progress: count, cluster, shown, yourTurn, hasVariants }: Stored): LessonAttempts {
   const progress = new FakeDevice().progress();
   if (count !== undefined)
     progress.update('lessons', 'a', () => ({
@@ -53,7 +54,7 @@ function openingsWith({ progress: count, cluster, shown, yourTurn }: Stored): Le
     progress,
     keepsAttempts: true,
     kubernetesVersion: undefined,
-    lesson: async () => LESSON,
+    lesson: async () => ({ ...LESSON, ...(hasVariants && { variant: { id: 'a', ids: ['a', 'b'], values: {} } }) }),
     newSeed: () => 100,
   });
 }
@@ -66,14 +67,17 @@ test.each<[Stored, string]>([
   [{ progress: 0 }, 'new cluster, seed 7, step 1'],
   [{ progress: 2 }, 'gone cluster, seed 7, step 3'],
   [{ progress: 3 }, 'gone cluster, seed 7, step 4'],
-  [{ progress: 3, yourTurn: PASSED_TURN }, 'new cluster, seed 8, step 1'],
+  [{ progress: 3, yourTurn: PASSED_TURN }, 'gone cluster, seed 7, step 4'],
+  [{ progress: 3, hasVariants: true }, 'gone cluster, seed 7, step 4'],
+  [{ progress: 3, yourTurn: PASSED_TURN, hasVariants: true }, 'new cluster, seed 8, step 1'],
   [{ progress: 2, cluster: 2 }, 'stored cluster, seed 7, step 3'],
   [{ progress: 2, cluster: 2, shown: 0 }, 'stored cluster, seed 7, step 1'],
   [{ progress: 2, cluster: 0, shown: 0 }, 'stored cluster, seed 7, step 3'],
   [{ progress: 3, cluster: 3, yourTurn: 'open' }, 'stored cluster, seed 7, step 4'],
-  [{ progress: 3, cluster: 3, yourTurn: PASSED_TURN }, 'new cluster, seed 8, step 1'],
+  [{ progress: 3, cluster: 3, yourTurn: PASSED_TURN }, 'stored cluster, seed 7, step 4'],
+  [{ progress: 3, cluster: 3, yourTurn: PASSED_TURN, hasVariants: true }, 'new cluster, seed 8, step 1'],
 ])('a click on a lesson with %j opens a %s', async (stored, expected) => {
-  expect(summary(await openingsWith(stored).resume('a', 'after-your-turn'))).toBe(expected);
+  expect(summary(await openingsWith(stored).resume('a', 'with-next-variant'))).toBe(expected);
 });
 
 test('a reload shows a finished lesson, and a script starts it over even if "Your turn" is open', async () => {

@@ -28,8 +28,8 @@ async function openChapter(id: string, viewport: typeof LAPTOP) {
 }
 
 /** Waits until a part of the lesson is wholly in view, on a phone with the help of its More button. */
-function untilInView(page: Page, selector: string): Promise<void> {
-  return until(`${selector} is in view`, () =>
+async function untilInView(page: Page, selector: string): Promise<void> {
+  await until(`${selector} is in view`, () =>
     page.evaluate((wanted) => {
       const body = document.querySelector('.lesson-body')!;
       const [inner, outer] = [body.querySelector(wanted), body].map((element) => element?.getBoundingClientRect());

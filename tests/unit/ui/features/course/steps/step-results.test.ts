@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readLesson } from '#lessons';
-import { checklistOf, markedSpots, rowResults } from '../../../../../../src/ui/features/course/lesson/step-results.ts';
+import { checklistOf, markedSpots, rowResults } from '../../../../../../src/ui/features/course/steps/step-results.ts';
 
 const ROWS = 'rows: { worker-1: { says: One, truth: down }, worker-2: { says: Two, truth: up } }';
 const guessOf = (fields: string) =>

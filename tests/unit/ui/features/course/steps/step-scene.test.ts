@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hidesVisitors, needsTerminal, stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
+import { hidesVisitors, needsTerminal, stepScene } from '../../../../../../src/ui/features/course/steps/step-scene.ts';
 import { fence, read } from '../../../../lessons/engine/file/fixtures.ts';
 
 test('visitors are hidden before their first step, and where a step says so', () => {
