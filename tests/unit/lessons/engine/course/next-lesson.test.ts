@@ -40,10 +40,8 @@ function followed(count: number, start?: string): string[] {
 
 const coreOf = (track: string): string[] => coreLessons(builtIn).flatMap(({ id, part }) => (trackOf(part) === track ? id : []));
 
-test('a newcomer gets the first chapter, then new material, and the lessons that it shortens at the end of their track', () => {
-  const repeated = ['who-is-who', 'lose-quorum', 'three-meanings-of-leader', 'stacked-or-external'];
-  const fresh = coreOf('architecture').filter((id) => !repeated.includes(id));
-  expect(followed(26)).toEqual([...coreOf('first-chapter'), ...fresh, ...repeated, 'pods-and-manifests']);
+test('a newcomer gets the first chapter, and then each track from its first lesson', () => {
+  expect(followed(26)).toEqual([...coreOf('first-chapter'), ...coreOf('architecture'), 'pods-and-manifests']);
 });
 
 test('a learner who began with the Architecture track stays on it, in its order', () => {
