@@ -135,6 +135,7 @@ export const learn: Catalogue['learn'] = {
     saved: 'Deine Vermutung ist gespeichert.',
     noNumber: 'Gib eine Zahl ein, etwa 12 oder 1,5.',
     order: 'Klicke sie der Reihe nach an. Ein zweiter Klick nimmt die Auswahl zurück.',
+    marked: 'Von dir markiert',
     noneOfThem: 'Keine davon',
     onMap: {
       several: 'Klicke jede Maschine an, die du markieren willst.',

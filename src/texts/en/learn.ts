@@ -134,6 +134,7 @@ export const english = {
     saved: 'Your prediction is saved.',
     noNumber: 'Enter a number, such as 12 or 1.5.',
     order: 'Click them in order. Click one again to remove it.',
+    marked: 'You marked it',
     noneOfThem: 'None of them',
     onMap: {
       several: 'Click each machine that you want to mark.',

@@ -289,7 +289,13 @@ export class LabView {
     if (this.isRestoring && machine.state !== 'stuck') return;
     const previous = this.machineList.buffer(machine);
     const hasNewServer = isServing(machine, 'kube-apiserver') && !(previous && isServing(previous, 'kube-apiserver'));
-    if (this.phase === 'ready' && (hasNewServer || kubeconfigServer([machine]) !== kubeconfigServer(previous ? [previous] : [])))
+    // The load balancer uses a new API server only a few seconds later.
+    const hasNewBackend =
+      previous?.roles.includes('load-balancer') && healthyBackends([machine]).healthy > healthyBackends([previous]).healthy;
+    if (
+      this.phase === 'ready' &&
+      (hasNewServer || hasNewBackend || kubeconfigServer([machine]) !== kubeconfigServer(previous ? [previous] : []))
+    )
       for (const list of this.#lists.all) list.nudge(true);
     if (differsOnlyInCounters(previous, machine)) this.#slowBatch.request();
     // Flush at once if the change gets a mark on the time bar, or if a stuck machine restarts, which a terminal must see. The next regular

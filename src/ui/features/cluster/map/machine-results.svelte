@@ -9,7 +9,7 @@
   const OVERLAP_PX = 4;
   const LABEL_PX = 20;
   /** A card at the top of the map has no room above it, so its label goes inside, at the right. */
-  const BELOW_NAME_PX = 28;
+  const BELOW_NAME_PX = 33;
 </script>
 
 {#each results as { machine, text, isBad } (machine)}

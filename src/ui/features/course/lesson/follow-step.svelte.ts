@@ -171,7 +171,7 @@ function followFocus({ lab, spotlight, parameters }: Views, view: LessonView): v
   const checklist = $derived(view.isPrepared && !isAsking ? checklistOf(view.step?.guess) : undefined);
   $effect(() => {
     const { answer } = view.now.passed[view.at] ?? view.now;
-    spotlight.step = checklist ? [...spots, ...markedSpots(checklist, answer, learnTexts().guess.label)] : spots;
+    spotlight.step = checklist ? [...spots, ...markedSpots(checklist, answer, learnTexts().guess.marked)] : spots;
     return () => (spotlight.step = []);
   });
   // Until the step has passed, only a truth that is read from the cluster can be known. A fixed one would come before its experiment.

@@ -6,9 +6,10 @@ import { zoomOf } from '../../../components/styles/zoom-of.ts';
 const PAGE_SHARE = 0.8;
 const MARGIN_PX = 12;
 
-/** How far the next thing to do, or else the explanation, reaches below the visible text. */
+/** How far the next thing to do, or else the step's last text, reaches below the visible text. */
 function hiddenPx(body: HTMLElement): number {
-  const current = body.querySelector('[data-command]:has([data-next]), [data-next]') ?? body.querySelector('[data-result]');
+  const texts = body.querySelector('.lesson-summary') ? [] : [...body.querySelectorAll('[data-result], [data-step] .work > .read')];
+  const current = body.querySelector('[data-command]:has([data-next]), [data-next]') ?? texts.at(-1);
   return current ? (current.getBoundingClientRect().bottom - body.getBoundingClientRect().bottom) / zoomOf(body) : 0;
 }
 
