@@ -450,7 +450,7 @@ test('it notices a file that wasn’t copied, or was copied after the restart, a
 test('a slip that the terminal reports only after its step has passed isn’t compared with the next step’s commands', async () => {
   const { lab, settle, course } = await visit({});
   onTestFinished(() => lab.close());
-  await settle(lab.lessons.open('tour-components'));
+  await settle(lab.lessons.open('who-is-who'));
   await settle(lab.run('kubectl get nodes'));
   const { session } = course().present!;
   await settle(session.untilStepOpens());

@@ -29,7 +29,7 @@ export function lessonSection(lessons: readonly Lesson[]): string {
   );
   return `## Lessons
 
-The ${lessons.length} lessons take an estimated ${totalMinutes(lessons)} minutes. Start with the first chapter (${totalMinutes(chapter)} minutes), which takes most of its steps from longer lessons. Continue with the ${core.length} numbered Architecture lessons (${totalMinutes(core)} minutes), or with the basics if you've never used Kubernetes.
+The ${lessons.length} lessons take an estimated ${totalMinutes(lessons)} minutes. Start with the first chapter (${totalMinutes(chapter)} minutes). Continue with the ${core.length} numbered Architecture lessons (${totalMinutes(core)} minutes), or with the basics if you've never used Kubernetes.
 
 ${parts.join('\n')}`;
 }
