@@ -80,6 +80,7 @@ export const map: Catalogue['map'] = {
   balancer: {
     name: 'Load Balancer',
     ready: (healthy, all) => `${healthy} von ${all} bereit`,
+    using: (healthy, all) => `nutzt ${healthy} von ${all}`,
     unaware: 'hat den Ausfall noch nicht bemerkt',
     unawareBriefly: 'Ausfall noch unbemerkt',
     virtualIp: 'virtuelle IP',

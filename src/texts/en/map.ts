@@ -79,6 +79,7 @@ export const english = {
   balancer: {
     name: 'load balancer',
     ready: (healthy: number, all: number): string => `${healthy} of ${all} ready`,
+    using: (healthy: number, all: number): string => `using ${healthy} of ${all}`,
     unaware: 'hasn’t noticed the failure yet',
     unawareBriefly: 'hasn’t noticed yet',
     virtualIp: 'virtual IP',

@@ -30,5 +30,8 @@ export function backendsState(
   // A stored picture may lack the health of each backend, so the count has to agree.
   if (working.length < trusted.length && working.length < believed.healthy)
     return { isUnaware: true, states: [texts.unaware, texts.unawareBriefly], mark: 'TriangleAlert' };
-  return { isUnaware: false, states: [texts.ready(believed.healthy, believed.all), `${believed.healthy}/${believed.all}`], mark: '' };
+  // A server can look fine to its kubelet while the load balancer's own checks still keep it out.
+  const skipsOne = backends.some(({ machine, isHealthy }) => !isHealthy && roles[machine] === 'control-plane' && !hasFailed(machine));
+  const count = skipsOne ? texts.using : texts.ready;
+  return { isUnaware: false, states: [count(believed.healthy, believed.all), `${believed.healthy}/${believed.all}`], mark: '' };
 }

@@ -26,7 +26,7 @@ describe('the time bar', () => {
     await opened.ready();
     // The marks replace the welcome after the first action on the map.
     await page.locator('.etcd').click();
-    await mark('cluster started').waitFor();
+    await mark('lab started').waitFor();
   });
   afterAll(() => opened?.close());
 

@@ -25,7 +25,7 @@ test.each<[string, Given, object]>([
   ['a trusted server is cut off from it', { faults: [cut('b', 'lb')] }, UNAWARE],
   ['two servers are cut off from each other', { faults: [cut('a', 'b')] }, ready(3)],
   ['its health check has failed', { b: OFF, trusted: ['a', 'c'] }, ready(2)],
-  ['a server is back before its next health check', { trusted: ['a', 'c'] }, ready(2)],
+  ['a server is back before its next health check', { trusted: ['a', 'c'] }, { ...ready(2), states: ['using 2 of 3', '2/3'] }],
   ['only its count shows the failure', { b: OFF, healthy: 2 }, ready(2)],
 ])('a load balancer’s tile when %s', (_, { b, faults = [], trusted = NAMES, healthy = trusted.length }, expected) => {
   const servers = NAMES.map((name) => machine(name, 'control-plane', [running('kube-apiserver')], name === 'b' ? b : {}));
