@@ -7,6 +7,7 @@
   import type { Step } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import { getViews } from '../../../state/context.ts';
+  import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
   import { announce, spokenText } from '../../../components/announce.ts';
   import Icon from '../../../components/icon.svelte';
   import ActButton from './act-button.svelte';
@@ -75,11 +76,16 @@
     return result ? spokenText(result) : '';
   }
 
+  /** The run that led up to the prediction. It's behind the learner once they've made it. */
+  let runBeforeGuess: ShellCommand | undefined;
+  $effect(() => {
+    if (view.needsGuess) runBeforeGuess = view.runs.runOf(view.runs.latest);
+  });
+
   function keepInView(): void {
     if (!root) return;
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
-    // A command that led up to the prediction is behind the learner once they've made it.
-    const isBehind = step.guess && !view.needsGuess && view.keysIn(text.slice(0, before.guess)).includes(view.runs.latest ?? '');
+    const isBehind = !view.needsGuess && runBeforeGuess !== undefined && runBeforeGuess === view.runs.runOf(view.runs.latest);
     const latest = isBehind ? undefined : find(`[data-command="${view.runs.latest}"]`);
     const result =
       view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
