@@ -241,7 +241,7 @@ describe('the dashboard', () => {
       await button('Delete').click();
       await button('Delete 2 objects and their dependents').click();
       await page.getByText('2 of 2 deleted.').waitFor();
-      await page.getByText('kubectl delete configmaps three two').waitFor();
+      await page.getByText('kubectl delete configmaps three two', { exact: true }).waitFor();
       await expectField('configmaps', '.items[*].metadata.name').toBe('four kube-root-ca.crt');
     });
 
