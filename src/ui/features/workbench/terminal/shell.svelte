@@ -139,9 +139,10 @@
     drafts.release();
   });
 
-  /** On a terminal of one line, a message can take the screen's place. A click on it opens the terminal too. */
+  /** A message can take the screen's place, on a terminal of one line or while the cluster starts. A click on it counts too. */
   function onClick({ target }: MouseEvent): void {
-    if (!isAside && !terminals.isUnfolded && target instanceof Element && !target.closest('button')) terminals.focus();
+    const hasMessage = !terminals.isUnfolded || waiting !== '';
+    if (!isAside && hasMessage && target instanceof Element && !target.closest('button')) terminals.focus();
   }
 </script>
 
