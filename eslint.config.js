@@ -57,7 +57,7 @@ const always = [
 ];
 
 export default ts.config(
-  { ignores: ['dist/', 'lib/', 'node_modules/', '.svelte-check/', 'coverage/', 'test-results/', '**/*.d.ts', '**/*.d.mts'] },
+  { ignores: ['dist/', 'lib/', 'node_modules/', 'coverage/', 'test-results/', '**/*.d.ts', '**/*.d.mts'] },
   js.configs.recommended,
   ...ts.configs.recommended,
   ...svelte.configs.recommended.map((config) => ({ files: SVELTE_FILES, ...config })),

@@ -5,7 +5,7 @@
  */
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { playwright } from '@vitest/browser-playwright';
-import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
+import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium, findHeadlessShell } from './scripts/chromium.mjs';
 import { apiDescriptions } from './scripts/api-descriptions.mjs';
@@ -15,7 +15,8 @@ import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { cleanUrls } from './scripts/clean-urls.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
-import { SIMULATION_FLAGS, STARTUP_FLAGS } from './src/command/engine-flags.mjs';
+import { STARTUP_FLAGS } from './src/command/engine-flags.mjs';
+import { figureHeads } from './scripts/figure-heads/plugin.ts';
 import { builtGuides } from './scripts/guides/plugin.ts';
 import { lazyImports } from './scripts/lazy-imports.mjs';
 import { worksOffline } from './scripts/offline.mjs';
@@ -72,8 +73,9 @@ const optimizeDeps = {
 };
 
 /** The projects don't use `extends`, because Vitest would then bundle and load this file again for each of them, on every start. */
-function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: Plugin[]): UserWorkspaceConfig {
+function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: Plugin[]): TestProjectInlineConfiguration {
   return {
+    extends: false,
     plugins: [svelte(), stillHeads(), ...plugins],
     worker: { format: 'es' },
     test: {
@@ -105,6 +107,7 @@ export default defineConfig({
     workersInOneBuild(),
     preparedClusters(),
     stillHeads(),
+    figureHeads(),
     builtGuides(),
     elementScript(),
     lazyImports(),
@@ -119,7 +122,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     // In kB. The largest chunks are the lessons' texts, which load on first use.
-    chunkSizeWarningLimit: 1_000,
+    chunkSizeWarningLimit: 1_200,
     rolldownOptions: {
       checks: BUNDLER_CHECKS,
       // bits-ui has one entry for hundreds of components, and only those in use should be compiled.
@@ -150,7 +153,7 @@ export default defineConfig({
     projects: [
       project('node', { ...IN_NODE, include: [...filesOf('node'), 'tests/tidy.test.ts'] }, compiled),
       project('vectors', IN_NODE, compiled),
-      project('simulation', { ...IN_NODE, execArgv: SIMULATION_FLAGS }, compiled),
+      project('simulation', IN_NODE, compiled),
       {
         ...project('browser', {
           browser: {

@@ -1,5 +1,6 @@
 /** A whole drill of the three-replica shop: by the command, and by a click on the page's 3+3 cluster. Also one large trial. */
 import { execFile } from 'node:child_process';
+import { extname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { DrillReport } from '../src/lab/index.ts';
@@ -36,7 +37,8 @@ function coverageOf({ trials }: Pick<DrillReport, 'trials'>): Figures {
 
 /** Runs the command on manifests. It reports its own use of CPU and memory as it exits. */
 function byCommand(build: Build, manifests: string, ...options: string[]): Promise<{ report: DrillReport; usage: Figures }> {
-  const command = fileURLToPath(new URL('./command.mjs', build.simulator()));
+  const simulator = build.simulator();
+  const command = fileURLToPath(new URL(`./command${extname(simulator)}`, simulator));
   const printUsage = 'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
   const args = ['--import', printUsage, command, 'drill', '--json', ...options, '-'];
   return new Promise((resolve, reject) => {

@@ -5,6 +5,7 @@ import type { Benchmark, Figures, Together } from './benchmark.ts';
 import { todaysBuild } from './build-of.ts';
 import { deploy, FIRST_COMMAND, withWorkers } from './commands.ts';
 import { electionFigures, putFigures } from './etcd.ts';
+import { figureFigures } from './figures.ts';
 import { firstMinuteFigures } from './first-minute.ts';
 import { withFirstScreen } from './first-screen.ts';
 import { corePercent, pageMiB, SHRINKS_WITHIN_MS, untilQuiet } from './load.ts';
@@ -187,6 +188,7 @@ export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
     Object.fromEntries(Object.entries(await putFigures(folder)).filter(([name]) => /(puts\/s|%)$/.test(name))),
   ),
   ofAnyBuild('elections, 3 members', electionFigures),
+  { name: 'figures', run: () => figureFigures(todaysBuild.site()) },
   ...[15, 30, 60].map((count) => growth(`machines ${count}`, (tab) => machines(tab, count))),
   ...[500, 1_000, 2_000].map((count) => growth(`pods ${count}, 3+20`, (tab) => pods(tab, count, 20))),
 ];

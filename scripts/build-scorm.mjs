@@ -1,13 +1,14 @@
 /** `npm run build:scorm`: the lab as a package of SCORM 1.2 and one of SCORM 2004, for the Architecture track, one lesson or an assignment. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { translatedLanguages } from './languages.mjs';
 import { loadModule } from './load.mjs';
 import { pack } from './packing.mjs';
 import { plainScript } from './plain-script.mjs';
 import { builtInIds, coreSteps, scormPackages } from '../src/command/site/scorm-packages.mjs';
 import { writeZip } from '../src/command/site/site-files.mjs';
 
-const languages = ['en', 'de'];
+const languages = ['en', ...translatedLanguages()];
 
 /** The IDs in an option's list, each once. */
 function idsIn(list, kind, known) {

@@ -1,3 +1,8 @@
 // @ts-check
-/** All of the bundler's warnings stay on except its report on slow plugins, which counts waiting and appears on any busy computer. */
-export const BUNDLER_CHECKS = { bundlerTimings: false };
+/** All of the bundler's warnings stay on except these. */
+export const BUNDLER_CHECKS = {
+  // The report on slow plugins counts waiting, and appears on any busy computer.
+  bundlerTimings: false,
+  // Unused re-exports of lazily loaded index.ts files close cycles, so the bundler skips one way of merging chunks.
+  ineffectiveChunkOptimization: false,
+};

@@ -29,7 +29,7 @@ function compile(names, outDir) {
     build: {
       ssr: true,
       outDir,
-      target: 'node20',
+      target: 'node26',
       sourcemap: true,
       rolldownOptions: {
         input: Object.fromEntries(names.map((name) => [name, `${sources}/${name}`])),

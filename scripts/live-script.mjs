@@ -1,8 +1,7 @@
 // @ts-check
 /** Builds live.js. Its last line holds its translations as JSON, so that `tabernetes build` can replace them without a bundler. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { root } from './paths.mjs';
+import { translatedLanguages } from './languages.mjs';
+import { loadModule } from './load.mjs';
 import { plainScript } from './plain-script.mjs';
 import { inAscii } from '../src/command/site/ascii.mjs';
 
@@ -12,6 +11,11 @@ const INTERNAL = `commands control dock isComplete isData isInline isIntact isLi
 
 export async function liveScript() {
   const minify = { compress: { target: 'es2023' }, mangle: true, mangleProps: { include: new RegExp(`^(${INTERNAL.join('|')})$`) } };
-  const de = JSON.parse(readFileSync(join(root, 'src/course/live/german.json'), 'utf8'));
-  return inAscii(`(TEXTS=>{${await plainScript('scripts/live-entry.mjs', { minify })}})(\n${JSON.stringify({ texts: { de } })});`);
+  /** @type {Record<string, unknown>} */
+  const texts = {};
+  for (const language of translatedLanguages()) {
+    const { translation } = /** @type {{ translation: object }} */ (await loadModule(`src/texts/${language}/live.ts`));
+    texts[language] = translation;
+  }
+  return inAscii(`(TEXTS=>{${await plainScript('scripts/live-entry.mjs', { minify })}})(\n${JSON.stringify({ texts })});`);
 }

@@ -17,7 +17,7 @@ export async function bundleModule(path) {
     build: {
       ssr: join(root, path),
       write: false,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { experimental: { lazyBarrel: true }, output: { codeSplitting: false, minify: false } },
     },
   });

@@ -25,15 +25,13 @@ await build({
   build: {
     ssr: join(root, entry),
     outDir,
-    target: 'node20',
+    target: 'node26',
     sourcemap: 'inline',
     emptyOutDir: true,
     rolldownOptions: { checks: BUNDLER_CHECKS, output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
   },
 });
-// The page's half of the bridge needs WebSocket, which Node 20 only has behind a flag.
-const flags = ['--enable-source-maps', ...('WebSocket' in globalThis ? [] : ['--experimental-websocket'])];
-const child = spawn(process.execPath, [...flags, join(outDir, 'main.mjs'), ...args], { cwd: root, stdio: 'inherit' });
+const child = spawn(process.execPath, ['--enable-source-maps', join(outDir, 'main.mjs'), ...args], { cwd: root, stdio: 'inherit' });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => child.kill(signal));
 child.on('close', (code, signal) => {
   rmSync(outDir, { recursive: true, force: true });

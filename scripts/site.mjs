@@ -2,8 +2,9 @@
  * A page for each lesson and language that chats and editors can read without running the lab: Open Graph for a preview, oEmbed for a
  * frame. Both want whole addresses, so they are written only for a build that knows its site. A visitor is led on into the lesson.
  */
-import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { translatedLanguages } from './languages.mjs';
 import { loadModule } from './load.mjs';
 import { root } from './paths.mjs';
 import { PAGE_COPY } from '../src/command/site/site-files.mjs';
@@ -72,10 +73,8 @@ ${tags.join('\n')}
 /** Writes `lessons/ID/` and `lessons/ID/LANGUAGE/` into a build that will stand at `site`. Gives the number of pages. */
 export async function writeLessonPages(folder, site) {
   const { lessonHeads, lessonOf } = await loadModule('src/lessons/content/library.ts');
-  const lessons = join(root, 'src/lessons/content');
-  const translated = readdirSync(lessons).filter((name) => name.length === 2 && existsSync(join(lessons, name, 'index.ts')));
   let pages = 0;
-  for (const language of ['en', ...translated])
+  for (const language of ['en', ...translatedLanguages()])
     for (const head of await lessonHeads(language)) {
       const path = `lessons/${head.id}/${language === 'en' ? '' : `${language}/`}`;
       const lesson = {

@@ -14,7 +14,7 @@ import { root } from './paths.mjs';
 import { serveFolder } from '../src/command/serve/static-server.mjs';
 import { isWholeBuild, pendingPlan } from './whole-build.mjs';
 
-const floor = [20, 19];
+const OLDEST_NODE = 26;
 const { port: portOption, ...otherOptions } = parseArgs({ options: { port: { type: 'string' } }, strict: false }).values;
 for (const name of Object.keys(otherOptions)) console.warn(`npm start has no option --${name}. Its only option is --port.`);
 const portText = String(portOption ?? process.env.PORT ?? 5173);
@@ -25,9 +25,8 @@ if (!Number.isInteger(wantedPort) || wantedPort < 0 || wantedPort > 65535) {
 }
 
 function requireNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > floor[0] || (major === floor[0] && minor >= floor[1])) return;
-  console.error(`Tabernetes needs Node ${floor.join('.')} or newer; this is ${process.versions.node}.`);
+  if (Number.parseInt(process.versions.node) >= OLDEST_NODE) return;
+  console.error(`Tabernetes needs Node ${OLDEST_NODE} or newer; this is ${process.versions.node}.`);
   process.exit(1);
 }
 

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
+import { translatedLanguages } from './languages.mjs';
 
 const LIST = /\/src\/ui\/app\/embed\/still-heads\.ts$/;
 const DRAWN = ['topology', 'controlPlanes', 'workers', 'etcdMembers', 'hosts'];
@@ -15,10 +16,11 @@ function fieldOf(file: string, name: string): unknown {
   return (parse(lines?.find((line) => line.startsWith(`${name}:`)) ?? '{}') as Record<string, unknown>)[name];
 }
 
-function headOf(file: string, germanFile: string): object {
-  const en = fieldOf(file, 'title');
+function headOf(file: string, translationIn: (language: string) => string): object {
+  const languages = translatedLanguages().filter((language) => existsSync(translationIn(language)));
+  const titles = Object.fromEntries(languages.map((language) => [language, fieldOf(translationIn(language), 'title')]));
   const shape = Object.entries(fieldOf(file, 'cluster') ?? {}).filter(([name]) => DRAWN.includes(name));
-  return { title: { en, de: existsSync(germanFile) ? fieldOf(germanFile, 'title') : en }, shape: Object.fromEntries(shape) };
+  return { title: { en: fieldOf(file, 'title'), ...titles }, shape: Object.fromEntries(shape) };
 }
 
 /** By `lesson/ID` and `task/ID`. */
@@ -29,8 +31,9 @@ export function stillHeadsIn(root: string): Record<string, object> {
     const lesson = /^([\w-]+)\/lesson\.md$/.exec(path)?.[1];
     const task = /^tasks\/\w+\/([\w-]+)\.md$/.exec(path)?.[1];
     if (!lesson && !task) return [];
-    const german = lesson ? `de/${lesson}.md` : path.replace(/md$/, 'de.md');
-    return [[lesson ? `lesson/${lesson}` : `task/${task}`, headOf(join(content, path), join(content, german))] as const];
+    const translationIn = (language: string): string =>
+      join(content, lesson ? `${language}/${lesson}.md` : path.replace(/md$/, `${language}.md`));
+    return [[lesson ? `lesson/${lesson}` : `task/${task}`, headOf(join(content, path), translationIn)] as const];
   });
   return Object.fromEntries(heads);
 }

@@ -7,6 +7,7 @@ import {
   prefetchLab,
   reloadIfCached,
   restoreFrameQuery,
+  showFigure,
   showPage,
 } from '#start';
 import { eraseState, followErasing, loadFirstLanguage, mountErasedPage, readParameters } from '#ui';
@@ -16,8 +17,10 @@ async function main(): Promise<void> {
   installLoader();
   const parameters = readParameters(location.search);
   reloadIfCached();
-  if (parameters.start === 'auto' && !eraseState()) prefetchLab(parameters);
+  const { figure } = parameters;
+  if (parameters.start === 'auto' && figure === undefined && !eraseState()) prefetchLab(parameters);
   const languageError = await loadFirstLanguage(parameters.language);
+  if (figure !== undefined) return showFigure(figure, parameters);
   if (eraseState()) return mountErasedPage(pageElement());
   followErasing();
   const page = showPage(parameters);

@@ -11,7 +11,7 @@ import { sizeProblems, waiverProblems, type Waiver } from './gates/size.ts';
 import { readSources, readText } from './gates/source.ts';
 import { stateProblems } from './gates/state.ts';
 import { testLayoutProblems } from './gates/test-layout.ts';
-import { textProblems } from './gates/texts.ts';
+import { inlineGermanProblems, textProblems } from './gates/texts.ts';
 import { exportProblems, rightProblems } from './gates/unused.ts';
 
 const product = readSources('src', 'workers');
@@ -69,6 +69,10 @@ describe('the architecture', () => {
   test('what a reader of the page sees stands in the catalogue of languages', () => {
     const page = product.filter(({ path }) => path.startsWith('src/ui/'));
     expect(textProblems(page)).toEqual([]);
+  });
+
+  test('German is only in its folder', () => {
+    expect(inlineGermanProblems([...product, ...around.filter(({ path }) => path.startsWith('scripts/'))])).toEqual([]);
   });
 
   test('every dependency is explained and exact, and every entry point leads into a module', () => {

@@ -1,5 +1,5 @@
 /** The Web Worker that advances the time of a page's labs. It can't run in the page, because browsers throttle a hidden page's timers. */
-import { createTimeKeeper, referenceWork } from '#host/browser';
+import { TimeKeeper, referenceWork } from '#host/browser';
 import { exposeService } from './expose-service.ts';
 
-exposeService(() => ({ ...createTimeKeeper(), referenceWork }));
+exposeService(() => Object.assign(new TimeKeeper(), { referenceWork }));

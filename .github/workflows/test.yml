@@ -42,10 +42,6 @@ jobs:
       - run: .ci/install-packages
       - uses: actions/setup-node@v7
         with:
-          node-version: '20.19'
-      - run: echo "OLDEST_NODE_PATH=$(command -v node)" >> "$GITHUB_ENV"
-      - uses: actions/setup-node@v7
-        with:
           node-version: 26
       - run: npm ci
       - run: npm run ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'test:long' || 'test:full' }} -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
@@ -65,5 +61,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
       - run: npm cit

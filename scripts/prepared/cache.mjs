@@ -10,16 +10,16 @@ const CACHE = join(root, 'node_modules/.cache/tabernetes-prepared');
 const IN_USE_MS = 10 * 60 * 1_000;
 /** These sources don't affect a cluster or its shape. */
 const WITHOUT_EFFECT =
-  /^(?:course.authoring|ui.(?!model.(?:map-picture|objects))|lessons.(?!engine.file.cluster|content.path|.*lesson\.md)|(?:lab|os.host).browser|main)/;
+  /^(?:course.authoring|ui.(?!model.(?:map-picture|objects))|lessons.(?!engine.file.cluster|content.path|.*lesson\.md|content.figures.\w+\.md)|(?:lab|os.host).browser|main)/;
 const OTHER_SOURCES = ['scripts/prepared/clusters.ts', 'scripts/prepared/plan.ts', 'scripts/prepared/thread.ts', 'package-lock.json'];
 
-/** Of a lesson, only the `cluster` fields matter. */
+/** Of a lesson or figure, only the `cluster` fields matter. */
 const CLUSTER_FIELD = /\bcluster:.*(?:\r?\n .*)*/g;
 
 /** @param {string} file */
 function contentOf(file) {
   const content = readFileSync(file);
-  return file.endsWith('lesson.md') ? String(content.toString().match(CLUSTER_FIELD)) : content;
+  return /[\\/]lessons[\\/].*\.md$/.test(file.slice(root.length - 1)) ? String(content.toString().match(CLUSTER_FIELD)) : content;
 }
 
 export function sourceHash() {

@@ -1,9 +1,9 @@
-/** Lists the clusters that the build ships: the page's first one, those of the lessons, and the common ones of embeds without a version. It doesn't load the simulator. */
+/** Lists the clusters that the build ships: the page's first one, those of the lessons and figures, and the common ones of embeds without a version. It doesn't load the simulator. */
 import { createHash } from 'node:crypto';
-import { shapeKey } from '#lab';
-import { completeSpec, FIRST_CLUSTER, withCurrentVersion, type ClusterSpec } from '#spec';
+import { shapeKey, completeSpec, FIRST_CLUSTER, withCurrentVersion, type ClusterSpec } from '#spec';
 import { UNVERSIONED } from '#releases';
 import { english } from '../../src/lessons/content/english.ts';
+import { builtInFigure, FIGURE_NAMES } from '../../src/lessons/content/figures/library.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
 
@@ -19,6 +19,7 @@ function shapes(): Map<string, ClusterSpec> {
     ...commonShapes(withCurrentVersion({})),
     ...ofLessons.filter(({ seed, controlPlanes }) => seed === undefined && controlPlanes !== 0),
     ...commonShapes({ kubernetesVersion: UNVERSIONED }),
+    ...FIGURE_NAMES.map((name) => builtInFigure(name)!.cluster),
   ];
   // A link that names the version gets another etcd manifest.
   const named = specs.filter(({ keepsRemoved }) => keepsRemoved).map((spec) => ({ ...spec, keepsRemoved: false }));

@@ -10,17 +10,8 @@ import { findChromium, findFirefox, findWebKit } from '../chromium.mjs';
  * @property {string} advice It says how to get the program.
  */
 
-/** The oldest version that package.json allows. */
-export const OLDEST_NODE = '20.19';
-
 /** @type {(command: string) => string | undefined} */
 const versionOf = (command) => spawnSync(command, ['--version'], { encoding: 'utf8' }).stdout || undefined;
-
-/** @returns {string | undefined} */
-export function findOldestNode() {
-  const path = process.env['OLDEST_NODE_PATH'] || process.execPath;
-  return versionOf(path)?.startsWith(`v${OLDEST_NODE}.`) ? path : undefined;
-}
 
 /** @type {Program} */
 export const CHROMIUM = {
@@ -35,7 +26,6 @@ export const FULL_SUITE_PROGRAMS = [
   { name: 'Firefox', find: findFirefox, advice: 'install Firefox, or set FIREFOX_PATH' },
   { name: 'WebKitGTK', find: findWebKit, advice: 'install webkit2gtk-driver and xvfb on Linux' },
   { name: 'Python', find: () => versionOf('python3'), advice: 'put python3 on the PATH' },
-  { name: `Node ${OLDEST_NODE}`, find: findOldestNode, advice: "set OLDEST_NODE_PATH to that version's node program" },
 ];
 
 /**

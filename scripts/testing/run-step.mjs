@@ -43,9 +43,8 @@ export class StepRun {
 
   /** @returns {Promise<Result>} */
   async run() {
-    const { commands, deletes } = this.step;
+    const { commands } = this.step;
     for (const log of [this.log, this.cpuLog]) rmSync(log, { force: true });
-    if (deletes) rmSync(join(root, deletes), { recursive: true, force: true });
     if (!commands) return this.#vitest();
     for (const args of commands()) if (!(await this.#node(args))) return { ...NOTHING, failed: [this.#failure(this.output.trim())] };
     return { ...NOTHING, passed: 1 };

@@ -20,7 +20,6 @@ import { testsOf } from './tests-of.mjs';
  * @property {string[]} [files]
  * @property {string} [partOf] `--only` with that name selects this step too.
  * @property {import('./programs.mjs').Program[]} [needs]
- * @property {string} [deletes] This folder is deleted first.
  * @property {number} [workers] How many files run at once, if not the project's number.
  * @property {boolean} [runsAlone]
  * @property {boolean} [showsOutput]
@@ -70,8 +69,7 @@ const restOf = (project, ...taken) => ({
 const STEPS = [
   { name: 'types', suite: 'test', commands: () => [['scripts/check-types.mjs']] },
   { name: 'build', suite: 'test', commands: () => [['scripts/build.mjs']], showsOutput: true },
-  // svelte-check would still report a deleted component from its folder.
-  { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
+  { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']] },
   // Packing takes minutes. Beside the other page tests, it would come close to the time limit.
   { name: 'package', suite: 'full', project: 'page', files: PACKAGE, partOf: 'page', needs: [CHROMIUM] },
   {

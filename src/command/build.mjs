@@ -81,7 +81,7 @@ export async function build(args, lab) {
   const found = values.pages ? withScenarios(read) : withoutScenarios(read);
   const { problems, warnings, steps, unreadable } = await readContent(found);
   if (problems.length > 0) throw new CourseError(problems);
-  const course = withoutContent(found, unreadable);
+  const course = { ...withoutContent(found, unreadable), ...(values.pages && { hasPages: true }) };
 
   const out = realPath(resolve(values.out));
   /** @type {Record<string, Buffer | string>} */

@@ -44,6 +44,8 @@ export interface CourseSettings {
   readonly builtInContent: boolean;
   /** Set by `tabernetes dev`, to make the page show the author's tools. */
   readonly isPreview?: boolean;
+  /** Whether the folder above the lab has the course's pages. */
+  readonly hasPages?: boolean;
   /** The language tag of the author's interface texts. */
   readonly language?: string;
   /** The paths of the files that are executable. */
@@ -56,7 +58,7 @@ export interface CourseSettings {
 
 /**
  * - `files` go into the home directory.
- * - `content` has the lessons and tasks, with their translations and images.
+ * - `content` has the lessons, tasks and figures, with their translations and images.
  * - `texts` has `texts.json`, which maps the keys of interface texts to their translations.
  * - `scenarios` has the scripts and assets of each scenario, as `KEY.json`.
  * - Each mapping has a part of its own, which loads only when a command asks for one of its URLs.

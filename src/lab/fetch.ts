@@ -75,8 +75,13 @@ async function send(
     let controller: ReadableStreamDefaultController<Uint8Array> | undefined;
     const encoder = new TextEncoder();
     let wantsMore: (() => void) | undefined;
-    // Ignore a failure to cancel. It means that the workstation is off, so the request has already ended.
-    const cancel = (): void => void machine.cancelFetch(id).catch(() => undefined);
+    /** Whether the request was aborted or its body canceled. Either has ended the stream, so closing it would throw. */
+    let isCanceled = false;
+    const cancel = (): void => {
+      isCanceled = true;
+      // Ignore a failure to cancel. It means that the workstation is off, so the request has already ended.
+      void machine.cancelFetch(id).catch(() => undefined);
+    };
     const stream = new ReadableStream<Uint8Array>(
       {
         start: (given) => void (controller = given),
@@ -117,11 +122,11 @@ async function send(
         },
       )
       .then(
-        () => request.signal.aborted || controller?.close(),
+        () => isCanceled || controller?.close(),
         (error: unknown) => {
           const failure = new TypeError(errorMessage(error));
           reject(failure);
-          if (!request.signal.aborted) controller?.error(failure);
+          if (!isCanceled) controller?.error(failure);
         },
       );
   });

@@ -59,5 +59,4 @@ export { quorumOf } from '#facts';
 export type { LabCourse, LabOptions, PreparedClusterCache, PreparedClusters } from './api/lab-options.ts';
 export type { ClusterSnapshot, SnapshotInfo } from './storage/cluster-snapshot.ts';
 export { decodeSnapshot, encodeSnapshot } from './snapshots/encoding.ts';
-export { shapeKey } from './snapshots/shape-key.ts';
 export { restoreRepeats } from './snapshots/repeats.ts';

@@ -13,3 +13,8 @@ export const isError = (error: unknown): error is Error =>
 export function ignoreFailure<T>(promise: Promise<T> | undefined, _reason: string): Promise<T | undefined> {
   return Promise.resolve(promise).catch(() => undefined);
 }
+
+/** Throws if something impossible has happened. `rule` says what should hold. On a hot path, pass a constant. */
+export function invariant(holds: boolean, rule: string): asserts holds {
+  if (!holds) throw new Error(`broken invariant: ${rule}`);
+}

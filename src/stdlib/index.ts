@@ -21,7 +21,7 @@ export { commandHelp, flagList, usageLine, type FlagHelp } from './command-help.
 export { commandTree, dispatch, takesValue, unknownCommand, type Dispatched, type ListedCommand } from './subcommands.ts';
 export { durationInWords, humanSize } from './docker-units.ts';
 export { editDistance } from './edit-distance.ts';
-export { errorMessage, ignoreFailure, isError } from './errors.ts';
+export { errorMessage, ignoreFailure, invariant, isError } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export {
   declareFlags,
@@ -58,7 +58,7 @@ export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './pattern
 export { int64Of, type Int64 } from './int64.ts';
 export { decodeMarked, encodeMarked, type TextFormat } from './marked-text.ts';
 export { NESTING_MAX } from './nesting.ts';
-export { isObject } from './objects.ts';
+export { isObject, withoutNulls } from './objects.ts';
 export { decodePercent, encodePercent, hasStrayPercent } from './percent.ts';
 export { baseName, compilePathPattern, directoryName, matchesPathOrParent } from './paths.ts';
 export { quoteGo, quoteShell } from './quote.ts';

@@ -49,12 +49,19 @@ export function inEnglish<T>(read: () => T): T {
 
 export const withCourseTexts: Overlay = (texts, region, english) => active?.current.overlay?.(texts, region, english) ?? texts;
 
+const translated = <Texts>(region: string, english: Texts): Texts => (active?.current.texts?.[region] as Texts | undefined) ?? english;
+
 /** Returns a getter for one region's texts in the current language. Call the getter where the texts are shown, never at module level. */
 export function defineTexts<Texts extends object>(region: string, english: Texts): () => Texts {
   const escaping = new WeakMap<Texts, Texts>();
   return () => {
-    const texts = withCourseTexts((active?.current.texts?.[region] as Texts | undefined) ?? english, region);
+    const texts = withCourseTexts(translated(region, english), region);
     if (!escaping.has(texts)) escaping.set(texts, escapingQuotedValues(texts));
     return escaping.get(texts)!;
   };
+}
+
+/** Like `defineTexts`, for a catalog that a course translates under `labels.*`. Rewording such an English text changes its key. */
+export function defineLabels<Texts extends object>(region: string, english: Texts): () => Texts {
+  return () => withCourseTexts(translated(region, english), region, english);
 }

@@ -18,10 +18,12 @@ import type { english as exam } from './en/exam.ts';
 import type { english as explanations } from './en/explanations.ts';
 import type { english as etcd } from './en/etcd.ts';
 import type { english as failures } from './en/failures.ts';
+import type { english as faultActions } from './en/fault-actions.ts';
 import type { english as faults } from './en/faults.ts';
 import type { english as dashboard } from './en/dashboard.ts';
 import type { english as dashboardActions } from './en/dashboard-actions.ts';
 import type { english as dashboardObjects } from './en/dashboard-objects.ts';
+import type { english as figure } from './en/figure.ts';
 import type { english as files } from './en/files.ts';
 import type { english as frame } from './en/frame.ts';
 import type { english as happenings } from './en/happenings.ts';
@@ -40,6 +42,7 @@ import type { english as loadScene } from './en/load-scene.ts';
 import type { english as nodeScene } from './en/node-scene.ts';
 import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
+import type { english as panelTitles } from './en/panel-titles.ts';
 import type { english as practice } from './en/practice.ts';
 import type { english as replay } from './en/replay.ts';
 import type { english as review } from './en/review.ts';
@@ -83,10 +86,12 @@ export interface Catalogue {
   readonly explanations: typeof explanations;
   readonly etcd: typeof etcd;
   readonly failures: typeof failures;
+  readonly faultActions: typeof faultActions;
   readonly faults: typeof faults;
   readonly dashboard: typeof dashboard;
   readonly dashboardActions: typeof dashboardActions;
   readonly dashboardObjects: typeof dashboardObjects;
+  readonly figure: typeof figure;
   readonly files: typeof files;
   readonly frame: typeof frame;
   readonly happenings: typeof happenings;
@@ -105,6 +110,7 @@ export interface Catalogue {
   readonly nodeScene: typeof nodeScene;
   readonly offline: typeof offline;
   readonly panel: typeof panel;
+  readonly panelTitles: typeof panelTitles;
   readonly practice: typeof practice;
   readonly replay: typeof replay;
   readonly review: typeof review;
@@ -127,3 +133,20 @@ export interface Catalogue {
   readonly work: typeof work;
   readonly workspace: typeof workspace;
 }
+
+/** The catalogs that load without their language's index.ts (see bundled.ts). Each translation's own file states its type. */
+type BundledRegion =
+  | 'findings'
+  | 'glossary'
+  | 'handbook'
+  | 'handbookChapter'
+  | 'handbookReference'
+  | 'incident'
+  | 'live'
+  | 'quizQuestions'
+  | 'scenario'
+  | 'scorm'
+  | 'site';
+
+/** The type of a language's index.ts. It names the bundled catalogs' types, so that a missing file is a type error too. */
+export type Translation<_Bundled extends Record<BundledRegion, object>> = Catalogue;

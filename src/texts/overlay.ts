@@ -3,10 +3,10 @@ import { messageFormatter, parseMessage } from './message-format.ts';
 
 export type FlatTexts = Readonly<Record<string, string>>;
 
-/** Returns a copy of `texts` with the translated ones replaced. Without a `region`, the keys are derived from the `english` texts. */
-export type Overlay = <Texts>(texts: Texts, region?: string, english?: Texts) => Texts;
+/** Returns a copy of `texts` with the translated ones replaced. Keys start with the `region`, unless they're derived from `english` labels. */
+export type Overlay = <Texts>(texts: Texts, region: string, english?: Texts) => Texts;
 
-/** Builds the key for a text that isn't in a catalog, such as a fault's or a panel's title, from its first eight English words. */
+/** Builds the key for a label, such as a fault's or a panel's title, from its first eight English words. */
 export const labelKey = (english: string): string => `labels.${english.toLowerCase().match(/\w+/g)?.slice(0, 8).join('-')}`;
 
 export function createOverlay(language: string, translations: FlatTexts): Overlay {
@@ -27,9 +27,8 @@ export function createOverlay(language: string, translations: FlatTexts): Overla
     return Array.isArray(value) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
   }
 
-  return <Texts>(original: Texts, region?: string, english?: Texts): Texts => {
-    if (!region) return translate(original, undefined, [], english) as Texts;
-    if (!regions.has(region)) regions.set(region, translate(original, region, []));
+  return <Texts>(original: Texts, region: string, english?: Texts): Texts => {
+    if (!regions.has(region)) regions.set(region, translate(original, english ? undefined : region, [], english));
     return regions.get(region) as Texts;
   };
 }

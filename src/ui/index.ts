@@ -44,6 +44,7 @@ import { nameAttempt } from './state/place.ts';
 import { removeTaint } from './state/remove-taint.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
+export type { FigureLab } from './app/figure/figure-run.svelte.ts';
 export { clusterOfCourse, pageCourse, pageScenario, playsScenario } from './state/page-course.ts';
 export { forgetChoice, keepChoice, keptText } from './state/preferences/kept-choices.ts';
 export { eraseState, followErasing } from './state/device/erase.ts';
@@ -59,6 +60,8 @@ export const mayFollowLink = async (title: string): Promise<boolean> =>
 
 /** Loads the code for `MountedPage.teach`, which isn't needed for the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
+
+export const loadFigurePage = () => import('./app/figure/index.ts');
 
 export async function mountErasedPage(target: HTMLElement): Promise<void> {
   const { default: ErasedPage } = await import('./app/erased-page.svelte');

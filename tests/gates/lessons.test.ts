@@ -2,17 +2,25 @@
 // @covers src/lessons/content/path.ts
 import { FIND_THE_FAULT, lessonOf } from '#lessons';
 import { expect, test } from 'vitest';
+import { FIGURE_NAMES } from '../../src/lessons/content/figures/library.ts';
 import { originOf } from '../../src/lessons/content/long-versions.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
-import { LANGUAGES } from '../../src/texts/languages.ts';
+import { isTranslated, LANGUAGES } from '../../src/texts/languages.ts';
 import { lessonProblems } from './lessons.ts';
 import { listFiles, readText } from './source.ts';
+
+const translated = Object.keys(LANGUAGES).filter(isTranslated);
 
 test('every lesson is in the path, and complete in every language of the page', () => {
   const paths = listFiles('src/lessons/content').filter((path) => path.endsWith('.md') && !path.includes('/tasks/'));
   const files = new Map(paths.map((path) => [path.replace('src/lessons/content/', ''), readText(path)]));
-  const others = Object.keys(LANGUAGES).filter((language) => language !== 'en');
-  expect(lessonProblems(files, PATH, others)).toEqual([]);
+  expect(lessonProblems(files, PATH, translated)).toEqual([]);
+});
+
+test('every figure exists in every language of the page', () => {
+  const files = listFiles('src/lessons/content/figures');
+  const expected = FIGURE_NAMES.flatMap((name) => translated.map((language) => `src/lessons/content/figures/${name}.${language}.md`));
+  expect(expected.filter((path) => !files.includes(path))).toEqual([]);
 });
 
 test.each(PATH.filter((id) => id !== FIND_THE_FAULT))('each prediction of %s has a review question', async (id) => {

@@ -4,12 +4,19 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { EARLIER_COMMITS, VERSIONS } from '../releases.ts';
 import { readText, root } from './source.ts';
 
 const manifest = JSON.parse(readText('package.json')) as { version: string };
 
 test('the version is the newest that the changelog names', () => {
   expect(/^## (\d\S*)/m.exec(readText('CHANGELOG.md'))?.[1]).toBe(manifest.version);
+});
+
+test('the table of releases has each version of the changelog, and the commits of the earlier ones', () => {
+  const released = [...readText('CHANGELOG.md').matchAll(/^## (\d\S*)/gm)].map(([, version]) => version!);
+  expect(VERSIONS).toEqual(['0.1.0-pre', ...released.toReversed()]);
+  expect(released.slice(1).filter((version) => !EARLIER_COMMITS.has(version))).toEqual([]);
 });
 
 test.each([

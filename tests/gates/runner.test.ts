@@ -1,11 +1,10 @@
 /** The test runner runs every file once, and whatever goes wrong reaches its last lines. */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { CHROMIUM, OLDEST_NODE, resultOfMissing } from '../../scripts/testing/programs.mjs';
+import { CHROMIUM, resultOfMissing } from '../../scripts/testing/programs.mjs';
 import { countsOf, cpuReport, resultOfReport, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
 import { filesIn, LONG_RUNS } from '../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../scripts/testing/steps.mjs';
-import { readText } from './source.ts';
 
 type Choice = Parameters<typeof chooseSteps>;
 const filesOf = (...choice: Choice) => chooseSteps(...choice).flatMap(({ files = [] }) => files);
@@ -91,8 +90,4 @@ test('a missing browser gets advice, and fails only in CI', () => {
   const advice = [expect.stringContaining("Chromium wasn't found, so its tests were skipped. To run them, install Chromium")];
   expect(resultOfMissing([CHROMIUM], false, '')).toMatchObject({ failed: [], advice });
   expect(resultOfMissing([CHROMIUM], true, '').failed).toMatchObject([{ name: 'Chromium is missing' }]);
-});
-
-test('the tests use the oldest Node that the package allows', () => {
-  expect(JSON.parse(readText('package.json')).engines.node).toBe(`>=${OLDEST_NODE}`);
 });

@@ -13,7 +13,7 @@ export interface SourceFile {
   readonly tree: ts.SourceFile;
 }
 
-const skipped = new Set(['node_modules', 'dist', '.git', '.svelte-check', 'coverage', 'test-results']);
+const skipped = new Set(['node_modules', 'dist', '.git', 'coverage', 'test-results']);
 
 /** All files under a folder or the file itself, by path from the root; empty when there is none. */
 export function listFiles(path: string): string[] {

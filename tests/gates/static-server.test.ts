@@ -74,6 +74,7 @@ test('what does not exist, stands outside the base path or outside the folder is
     '/course/..%2fsecret.txt',
     '/course/%2e%2e/secret.txt',
     '/course/%zz',
+    '//',
     '/course/page/',
   ]) {
     expect(await statusOf(path), path).toBe(404);

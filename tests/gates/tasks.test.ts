@@ -5,20 +5,28 @@
 import { lessonHeads, taskHeads, taskOf, type Task } from '#lessons';
 import { describe, expect, test } from 'vitest';
 import { blocksText, solutionText } from '../../src/lessons/engine/file/plain-text.ts';
+import { textsOf } from '../../src/lessons/content/tasks/library.ts';
+import { isTranslated, LANGUAGES } from '../../src/texts/languages.ts';
 import { listFiles } from './source.ts';
 
+const translated = Object.keys(LANGUAGES).filter(isTranslated);
 const heads = await taskHeads();
 const codeIn = ({ text }: Task): string[] => [...new Set(blocksText(text).match(/`[^`]+`/g))].sort();
 
-test('each task has a file named after its domain and ID, and a German one', () => {
+test('each task has a file named after its domain and ID, and one in each other language', () => {
   const expected = heads.flatMap(({ domain, id }) =>
-    ['md', 'de.md'].map((ending) => `src/lessons/content/tasks/${domain}/${id}.${ending}`),
+    ['md', ...translated.map((language) => `${language}.md`)].map((ending) => `src/lessons/content/tasks/${domain}/${id}.${ending}`),
   );
   expect(
     listFiles('src/lessons/content/tasks')
       .filter((path) => path.endsWith('.md'))
       .sort(),
   ).toEqual(expected.sort());
+});
+
+test.each(translated)('the tasks in %s load from their own files', async (language) => {
+  const paths = [...(await textsOf(language)).values()].map(([, path]) => path);
+  expect(paths.sort()).toEqual(heads.map(({ domain, id }) => `tasks/${domain}/${id}.${language}.md`).sort());
 });
 
 describe.each(heads)('$id', ({ id, competencies }) => {
@@ -28,7 +36,7 @@ describe.each(heads)('$id', ({ id, competencies }) => {
     expect(competencies).not.toEqual([]);
     const texts = new Set<string>();
     for (const seed of ids.keys()) {
-      const [task, german] = [(await taskOf(id, 'en', seed))!, (await taskOf(id, 'de', seed))!];
+      const task = (await taskOf(id, 'en', seed))!;
       texts.add(blocksText(task.text));
       expect(task.text.filter(({ kind }) => kind === 'commands')).toEqual([]);
       expect(task.hints.length).toBeGreaterThanOrEqual(2);
@@ -37,7 +45,10 @@ describe.each(heads)('$id', ({ id, competencies }) => {
       expect(new Set(task.solutions.map((plays) => JSON.stringify(plays))).size).toBeGreaterThanOrEqual(2);
       expect(task.tricks).not.toEqual([]);
       for (const { mark } of task.checks) expect(solutionText(task)).toContain(mark ?? '');
-      expect(codeIn(german), 'the names in the German text').toEqual(codeIn(task));
+      for (const language of translated) {
+        const translation = (await taskOf(id, language, seed))!;
+        expect(codeIn(translation), `the names in ${language}`).toEqual(codeIn(task));
+      }
     }
     expect(texts.size, 'different texts').toBeGreaterThan(1);
   });

@@ -4,7 +4,7 @@
  */
 import { parse as parseComponent } from 'svelte/compiler';
 import ts from './typescript.ts';
-import { at, type SourceFile } from './source.ts';
+import { at, walk, type SourceFile } from './source.ts';
 
 /** Names of real things and units, which are the same in every language. */
 const names: readonly string[] = [
@@ -57,6 +57,8 @@ function givenBy(expression: Node): Shown[] {
       return [[(expression['value'] as { readonly raw: string }).raw, expression.start]];
     case 'TemplateLiteral':
       return below('quasis', 'expressions');
+    case 'CallExpression':
+      return (expression['callee'] as Node)['name'] === '$derived' ? below('arguments') : [];
     case 'ConditionalExpression':
       return below('consequent', 'alternate');
     case 'LogicalExpression':
@@ -104,3 +106,20 @@ function textsOf(file: SourceFile): string[] {
 /** Texts outside the catalogue. */
 export const textProblems = (files: readonly SourceFile[]): string[] =>
   files.flatMap(textsOf).map((text) => `${text} belongs into src/texts`);
+
+/** The tag by itself or at the start of a regular expression, a German quotation mark, or a word with an umlaut. */
+const german = /^de$|^\/\^de\b|„\p{L}|[a-z][äöüß]|[äöüÄÖÜ][a-z]/u;
+/** These name each language to load its folder. */
+const LOADERS: readonly string[] = ['src/texts/languages.ts', 'src/lessons/content/translations.ts'];
+
+/** Finds German texts, and code that singles German out, outside its folder. A third language would miss both. */
+export function inlineGermanProblems(files: readonly SourceFile[]): string[] {
+  const found: string[] = [];
+  for (const file of files.filter(({ path }) => !path.startsWith('src/texts/de/') && !LOADERS.includes(path)))
+    walk(file.tree, (node) => {
+      const isText = ts.isLiteralExpression(node) || ts.isTemplateLiteralToken(node);
+      const isKey = ts.isIdentifier(node) && ts.isObjectLiteralElement(node.parent) && node.parent.name === node;
+      if ((isText || isKey) && german.test(node.text)) found.push(`${at(file, node)}: "${node.text}" belongs into src/texts/de`);
+    });
+  return found;
+}

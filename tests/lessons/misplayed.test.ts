@@ -19,18 +19,10 @@ const RETRY_MS = 10_000;
 
 /** The misplayed steps that only "Reset this step" can save, and why. */
 const NEEDS_RESET: Readonly<Record<string, string>> = {
-  'certificates, step 2, reloaded': "The page offers the first command again, and a new key doesn't fit the approved request.",
-  'deployments-and-rollbacks, step 5, repeated': 'The second undo undoes the first.',
-  'down-to-the-container, step 3, early': 'The pod starts before the runtime stops.',
-  'no-scheduler, step 1, early': 'The pod is scheduled before the scheduler stops.',
-  'quorum-arithmetic, step 1, early': 'The third member is stopped before the write that needs it.',
-  'quorum-arithmetic, step 1, out of order': 'The third member is stopped before the write that needs it.',
+  'quorum-arithmetic, step 1, out of order': 'The third member is stopped after the button, but before the write that needs it.',
   'replace-an-etcd-member, step 3, out of order': 'In step 2, etcd accepts the spare member once the failed one is gone.',
-  'replace-an-etcd-member, step 4, out of order': "etcd's manifest is moved back before it's edited.",
-  'scheduler-writes-a-name, step 1, early': 'The pod starts before the kubelets freeze.',
-  'snapshot-and-restore, step 4, out of order': "etcd's manifest is moved back before it's edited.",
-  'write-a-scheduler, step 2, early': 'The first version of the script misses a pod that is older than its watch.',
-  'write-a-scheduler, step 2, out of order': 'The first version of the script misses a pod that is older than its watch.',
+  'scheduler-writes-a-name, step 1, early':
+    "The pod starts before the kubelets freeze, and step 2 needs a node that hasn't pulled its image.",
 };
 
 /** Of those, the ones for which the learner has to reset the step before. */
@@ -49,6 +41,7 @@ const COUNTS_VARY = [
   'service-is-a-rule, step 3',
   'service-is-a-rule, step 4',
   'service-is-a-rule, step 5',
+  'upgrade-without-downtime, step 4',
   'who-may-talk-to-etcd, step 3',
 ];
 

@@ -1,4 +1,4 @@
-/** Attempts that commit a01ce7ec stored continue with their cluster, and today's solutions finish them. */
+/** Attempts that version 0.4.0 stored continue with their cluster, and today's solutions finish them. */
 // @covers src/lessons
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
@@ -11,7 +11,7 @@ function reviveCollections(_key: string, value: { $map?: [unknown, unknown][]; $
   return value?.$set ? new Set(value.$set) : value;
 }
 
-const json = brotliDecompressSync(readFileSync('tests/fixtures/old-data/a01ce7ec-attempts.json.br')).toString();
+const json = brotliDecompressSync(readFileSync('tests/fixtures/old-data/0.4.0-attempts.json.br')).toString();
 const bodies = JSON.parse(json, reviveCollections) as Record<string, { head: { key: string } }>;
 
 test.each([

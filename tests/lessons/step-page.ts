@@ -1,6 +1,6 @@
 /**
- * A lesson's step as the page presents it, on the simulator. It keeps track of the runs as `CommandRuns` and `LessonView` do, and leaves
- * the verdicts to the engine. Unlike the page, it also shows captions while the coach objects to something.
+ * A lesson's step as the page presents it, on the simulator. Like the page, it leaves the verdicts on the runs, and what remains to do,
+ * to the engine. Unlike the page, it also shows captions while the coach objects to something.
  */
 import {
   commandsIn,
@@ -9,6 +9,8 @@ import {
   isTooEarly,
   marksOf,
   needsRepeat,
+  remainingTasks,
+  standingOf,
   type Command,
   type Lesson,
   type LessonSession,
@@ -89,6 +91,7 @@ export class StepPage {
   readonly step: Step;
   readonly tasks: readonly Task[];
   readonly #latest = new Map<Command, Run>();
+  #hasPressed = false;
 
   constructor(
     readonly tab: LessonTab,
@@ -118,11 +121,14 @@ export class StepPage {
     return this.#latest.get(command)?.counts === true;
   }
 
-  /** What the page still offers: whatever follows the last thing that's done, and the commands that have to be repeated. */
+  /** What the page still offers. */
   get tasksLeft(): Task[] {
-    const lastDone = this.tasks.findLastIndex((task) => (task === 'button' ? this.tab.session.state.hasActed : this.counts(task)));
-    const isFlawed = (task: Task): boolean => task !== 'button' && this.#latest.has(task) && !this.counts(task);
-    return this.tasks.filter((task, at) => at > lastDone || isFlawed(task));
+    const isButtonDone = this.isPassed ? this.#hasPressed : this.tab.session.state.hasActed;
+    return remainingTasks(this.tasks, {
+      isDone: (task) => (task === 'button' ? isButtonDone : this.counts(task)),
+      needsRepeat: (task) => task !== 'button' && this.#latest.has(task) && !this.counts(task),
+      firstOpen: isButtonDone ? this.tasks.indexOf('button') + 1 : 0,
+    });
   }
 
   /** Lets time pass until the condition is true, or for `limitMs`. Returns whether it's true. */
@@ -135,7 +141,9 @@ export class StepPage {
   }
 
   async pressButton(): Promise<void> {
-    if (this.awaitsButton) await this.tab.visit.settle(this.tab.session.act());
+    if (!this.awaitsButton) return;
+    this.#hasPressed = true;
+    await this.tab.visit.settle(this.tab.session.act());
   }
 
   /** Waits as the Run button does. Returns whether the command may start. */
@@ -155,8 +163,7 @@ export class StepPage {
     const { session, visit } = this.tab;
     const line = session.textOf(command.text, this.at);
     if (line === undefined) return;
-    const standing = this.counts(command) ? 'counted' : 'flawed';
-    const earlier = this.#latest.has(command) ? standing : 'none';
+    const earlier = standingOf(this.#latest.has(command), this.counts(command));
     const startMs = visit.lab.time.now;
     const aborter = new AbortController();
     let isEarly = this.#isEarly(command);

@@ -15,7 +15,13 @@ export async function openCourseSite() {
     if (texts.has(url)) response.setHeader('content-type', 'text/html; charset=utf-8').end(texts.get(url));
     return texts.has(url);
   };
-  const server = await serveFolder({ folder: resolve('.'), bridge: { handle } as BridgeServer });
+  /** The compressed size of each file that was sent, by path. */
+  const sentBytes = new Map<string, number>();
+  const server = await serveFolder({
+    folder: resolve('.'),
+    bridge: { handle } as BridgeServer,
+    onServed: ({ path, bytes }) => sentBytes.set(path.split('?')[0]!, bytes),
+  });
   const profile = await createProfile();
   const { context, page } = await profile.launch();
   const origin = `http://localhost:${server.port}`;
@@ -24,6 +30,7 @@ export async function openCourseSite() {
     origin,
     texts,
     labHeaders,
+    sentBytes,
     errors: collectErrors(page),
     /** Opens a page with this in its body, and the test's lab in place of the manual's. */
     async paste(html: string): Promise<void> {

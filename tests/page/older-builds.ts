@@ -8,17 +8,20 @@ import type { Page } from 'playwright';
 import { buildOf } from '../../bench/build-of.ts';
 import { serveFolder, type FileServer } from '../../src/command/serve/static-server.mjs';
 import { STORED_FORMAT } from '../../src/lab/storage/stored-format.ts';
+import { EARLIER_COMMITS } from '../releases.ts';
 import { createProfile } from './chromium.ts';
 import { UNVERSIONED_SMALL, storedValues, until, within } from './lab-page.ts';
 import { storeAsFormat, storedDatabases } from './stored-databases.ts';
 
-const RELEASES = ['9187f8c', 'bad3f7c', 'd8f9c53a', '46c39c91', 'a01ce7ec', '9e5ca02b8'];
+const RELEASES = [...EARLIER_COMMITS.keys()];
 /** These have today's formats, so they may open and change what this build stored. */
-const SAME_FORMATS = ['9e5ca02b8'];
+const SAME_FORMATS = RELEASES.slice(RELEASES.indexOf('0.5.0'));
 /** Earlier releases store no attempts. */
-const WITH_ATTEMPTS = RELEASES.slice(3);
+const WITH_ATTEMPTS = RELEASES.slice(RELEASES.indexOf('0.3.0'));
 const TASK = '?task=deployment-with-probe';
 const THIS_BUILD = resolve(process.env['LAB_DIST'] ?? 'dist');
+
+const siteOf = (release: string): string => buildOf(EARLIER_COMMITS.get(release)!);
 
 let server: FileServer | undefined;
 
@@ -52,12 +55,12 @@ async function expectWork(page: Page): Promise<void> {
 
 async function expectUntouched(page: Page, release: string, hasNewerAttempts = false): Promise<void> {
   const before = await storedDatabases(page);
-  await visit(page, buildOf(release));
+  await visit(page, siteOf(release));
   await sh(page, 'echo other > note.txt; kubectl create configmap other');
   await page.evaluate(() => lab.reset());
   if (hasNewerAttempts) {
     // Another seed would replace the stored attempt.
-    await visit(page, buildOf(release), `${TASK}&seed=2`);
+    await visit(page, siteOf(release), `${TASK}&seed=2`);
     await page.locator('.lesson-column[data-phase=working]').waitFor();
   }
   assert.deepEqual(await storedDatabases(page), before);
@@ -65,7 +68,7 @@ async function expectUntouched(page: Page, release: string, hasNewerAttempts = f
 
 /** Continues the release's attempt in this build, whose first change upgrades the database. */
 async function checkAttempt(page: Page, release: string): Promise<void> {
-  for (const [at, folder] of [buildOf(release), THIS_BUILD, THIS_BUILD].entries()) {
+  for (const [at, folder] of [siteOf(release), THIS_BUILD, THIS_BUILD].entries()) {
     await visit(page, folder, `${TASK}&seed=1`);
     await page.locator('.lesson-column[data-phase=working]').waitFor();
     assert.equal(await sh(page, 'echo visit >> visits; sleep 3; cat visits'), 'visit\n'.repeat(at + 1));
@@ -74,7 +77,7 @@ async function checkAttempt(page: Page, release: string): Promise<void> {
 }
 
 async function checkRelease(page: Page, release: string): Promise<void> {
-  await visit(page, buildOf(release));
+  await visit(page, siteOf(release));
   await sh(page, 'echo homework > note.txt; kubectl create configmap work; sleep 6');
   await expectWork(page);
   if (WITH_ATTEMPTS.includes(release)) await checkAttempt(page, release);

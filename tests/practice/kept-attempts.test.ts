@@ -261,8 +261,8 @@ test('a task that was dropped returns with its variant and a notice', async () =
   expect([practice.present!.seed, course.attempts.current!.subject.loss]).toEqual([7, 'gone']);
 });
 
-test.each(['task', 'lesson'])("the attempt that 46c39c91 stored at a teacher's %s resumes, and then survives rewording", async (kind) => {
-  const json = brotliDecompressSync(readFileSync('tests/fixtures/old-data/46c39c91-attempts.json.br')).toString();
+test.each(['task', 'lesson'])("the attempt that 0.3.0 stored at a teacher's %s resumes, and then survives rewording", async (kind) => {
+  const json = brotliDecompressSync(readFileSync('tests/fixtures/old-data/0.3.0-attempts.json.br')).toString();
   const { files, bodies } = JSON.parse(json, (_, value) => (value?.$map ? new Map(value.$map) : value?.$set ? new Set(value.$set) : value));
   const { openTab, storage } = createDevice({ files });
   for (const body of bodies) storage.values.set(`head/${body.head.key}`, body.head).set(`body/${body.head.key}`, body);

@@ -8,7 +8,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withExit } from '../scenarios/terminals.ts';
+import { CLIENT_WARNING, withExit } from '../scenarios/terminals.ts';
 import { parseTranscript, plain, writeTranscript, type Step } from '../scenarios/transcript.ts';
 import { differingLines } from './describe.ts';
 import { outputOf } from './flags.ts';
@@ -22,8 +22,6 @@ const FOLDER = 'tests/scenarios';
 const MOMENT_MS = 1000;
 const COMMAND_TIMEOUT_MS = 60_000;
 const START_ATTEMPTS = 10;
-/** The client library logs each failed call before etcdctl prints its error. The lab leaves that line out. */
-const CLIENT_WARNING = /^\{"level":"warn".*"retrying of unary invoker failed".*\n/gm;
 /** There's no terminal whose echo could be switched off for a password. */
 const NO_TERMINAL = /stty: .*\n/g;
 

@@ -5,6 +5,7 @@ import { MINORS, releaseNamed, UNVERSIONED, type Minor } from '#releases';
 import { baseNames } from './bases.ts';
 import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { recordBootstrap, reportBootstrap } from './bootstrap.ts';
+import { BROKEN_PROGRAMS, recordBroken, replayBroken, reportBroken, statesMatching, updateBroken } from './broken/compare.ts';
 import { describeCase } from './cases.ts';
 import { reportScenarios, runScenarios, writeEndings, type Ending } from './controllers.ts';
 import { reportCosts } from './costs.ts';
@@ -17,6 +18,7 @@ import { recordMembership, reportMembership } from './etcd-membership/compare.ts
 import { FAILOVER_PROGRAMS, recordFailover, replayFailover, reportFailover, updateFailover } from './failover/compare.ts';
 import type { Fault } from './failover/fault.ts';
 import { FAULTS } from './failover/faults.ts';
+import { PARTITION_PROGRAMS, partitionsMatching, recordPartitions, reportPartitions } from './partitions/compare.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
 import { compareFlags } from './flags.ts';
 import { flowControlOnReal, reportFlowControl, writeFlowControl } from './flow-control.ts';
@@ -57,7 +59,8 @@ const USAGE = `Usage: npm run test:real -- [options]
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
                  (with --only and any part but requests, costs, packages and flags: record that part instead)
-                 (these three also take --only failover, or --only failover/REGEXP for some of its faults)
+                 (these three also take --only failover, or --only failover/REGEXP for some of its faults,
+                 and likewise --only broken or --only broken/REGEXP)
 
 The parts allow no difference, unless they name a target:
   requests       creates, updates, patches, subresources, tables and field selectors, made from bases.yaml (targets in the report)
@@ -69,7 +72,10 @@ The parts allow no difference, unless they name a target:
   designs        what a lost or drained node does to the pods of the drill's worker node designs (three minutes)
   disks          attaching, detaching and the out-of-service taint, with fake kubelets and a fake attacher (ten minutes)
   failover       faults of a highly available control plane, only if --only names it
-                 (21 of 24; half an hour; needs Linux, 1.33, and 18 ports per cluster from --port or 22000)
+                 (the listed differences; about 75 minutes; needs Linux, 1.33, and 18 ports per cluster from --port or 22000)
+  partitions     partitions and recoveries, only if --only names it or partitions/REGEXP (15 minutes; needs Linux and 1.33)
+  broken         components that lack something they depend on, only if --only names it
+                 (the listed differences; about 30 seconds per state; needs Linux and 1.33)
   costs          CPU time and memory of the API server and etcd (within a factor of 4; needs Linux and 1.33)
   describe       kubectl describe, for every kind with its own describer
   printers       output formats, pods' columns and ApplySets (99%)
@@ -246,6 +252,10 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
   const faults = faultsMatching(only);
   if (faults.length > 0)
     parts.push({ name: 'failover', programs: FAILOVER_PROGRAMS, run: () => reportFailover(faults, seed, options.port) });
+  const partitions = partitionsMatching(only);
+  if (partitions.length > 0) parts.push({ name: 'partitions', programs: PARTITION_PROGRAMS, run: () => reportPartitions(partitions) });
+  const states = statesMatching(only);
+  if (states.length > 0) parts.push({ name: 'broken', programs: BROKEN_PROGRAMS, run: () => reportBroken(states) });
   if (only.test('costs'))
     parts.push({ name: 'costs', programs: API_SERVER_PROGRAMS, run: () => withRealServer(false, options, reportCosts) });
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
@@ -322,6 +332,15 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
   return true;
 }
 
+async function recordPartitionsMatching(only: string): Promise<boolean> {
+  const faults = partitionsMatching(new RegExp(only));
+  if (faults.length === 0) throw new Error(`No fault matches ${only}.`);
+  requirePrograms(PARTITION_PROGRAMS);
+  await recordPartitions(faults);
+  console.log('The recording is written. Read its diff before you commit it.');
+  return true;
+}
+
 async function withFailoverRecording(
   only: string,
   { seed, cases, update, record }: { seed?: string; cases?: string; update?: boolean; record?: boolean },
@@ -337,6 +356,23 @@ async function withFailoverRecording(
     await recordFailover(faults, port);
   }
   const { lines, isPassed } = await (isWriting ? updateFailover(faults) : replayFailover(faults, seed));
+  console.log(lines.join('\n'));
+  return isWriting || isPassed;
+}
+
+async function withBrokenRecording(
+  only: string,
+  { seed, cases, update, record }: { seed?: string; cases?: string; update?: boolean; record?: boolean },
+): Promise<boolean> {
+  const states = statesMatching(new RegExp(only));
+  if (states.length === 0) throw new Error(`No state matches ${only}.`);
+  if ((seed ?? cases) !== undefined) throw new Error('The states take no --cases or --seed.');
+  if (record) {
+    requirePrograms(BROKEN_PROGRAMS);
+    await recordBroken(states);
+  }
+  const isWriting = update ?? record ?? false;
+  const { lines, isPassed } = await (isWriting ? updateBroken(states) : replayBroken(states));
   console.log(lines.join('\n'));
   return isWriting || isPassed;
 }
@@ -373,6 +409,8 @@ async function main(): Promise<boolean> {
     return runParts(selectParts(new RegExp(only), seed, cases === undefined ? undefined : parseInteger('cases', cases, 1), options));
 
   if (only.startsWith('failover')) return withFailoverRecording(only, values, options);
+  if (values.record && only.startsWith('partitions') && (values.seed ?? values.cases) === undefined) return recordPartitionsMatching(only);
+  if (only.startsWith('broken')) return withBrokenRecording(only, values);
   if (values.record && values.only !== undefined && (values.seed ?? values.cases) === undefined) return recordPart(only, options);
   if ((values.seed ?? values.cases ?? values.only) !== undefined)
     throw new Error("The sample is fixed, so --seed, --cases and --only don't apply.");

@@ -5,7 +5,7 @@ import { createPipe, type Process } from '#host';
 import { createShellSession, genericPrograms, shell, type ShellSession } from '#shell';
 import type { Minor } from '#releases';
 import { createEtcdCluster } from '../unit/control-plane/etcd/etcd-cluster.ts';
-import { withExit, type Terminals } from './terminals.ts';
+import { CLIENT_WARNING, withExit, type Terminals } from './terminals.ts';
 import { plain } from './transcript.ts';
 
 /** Lab time a command may take. */
@@ -83,7 +83,7 @@ export async function etcdTerminals(seed: string, members: number, flags: readon
       if (kind === 'command') {
         const run = start('', text);
         const exitCode = await simulation.settle(run.ended, LIMIT_MS, text);
-        return withExit(run.output, exitCode);
+        return withExit(run.output.replace(CLIENT_WARNING, ''), exitCode);
       }
       if (kind === 'start') {
         running.set(terminal, start(terminal, text));
@@ -97,7 +97,7 @@ export async function etcdTerminals(seed: string, members: number, flags: readon
       run.aborter.abort();
       const exitCode = await simulation.settle(run.ended, LIMIT_MS, `${terminal}^C`);
       // What Ctrl-C ends has ended well as far as a transcript goes.
-      return withExit(run.output, exitCode === 130 ? 0 : exitCode);
+      return withExit(run.output.replace(CLIENT_WARNING, ''), exitCode === 130 ? 0 : exitCode);
     },
   };
 }

@@ -13,3 +13,6 @@ export interface Terminals {
 /** Output as a transcript has it: without its last line end, and with the exit code where that is not 0. */
 export const withExit = (output: string, exitCode: number): string =>
   [...(output === '' ? [] : [output.replace(/\n$/, '')]), ...(exitCode === 0 ? [] : [`[exit ${exitCode}]`])].join('\n');
+
+/** etcd's client library logs each failed call before etcdctl prints its error. That line differs by version, so transcripts leave it out. */
+export const CLIENT_WARNING = /^\{"level":"warn".*"retrying of unary invoker failed".*\n/gm;

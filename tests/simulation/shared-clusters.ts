@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { shapeKey, type PreparedClusterCache } from '#lab';
+import type { PreparedClusterCache } from '#lab';
+import { shapeKey } from '#spec';
 import type { ClusterSpec } from '#spec';
 import { writeAtomically } from '../../scripts/whole-build.mjs';
 

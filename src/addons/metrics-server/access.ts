@@ -1,6 +1,6 @@
 /** metrics-server's access control. It trusts X-Remote-User only from the front proxy, and delegates authorization to the API server. */
-import { delegatedRefusal, type RestClient } from '#client';
-import type { Certificate, Crypto, HttpAnswer, IncomingRequest } from '#host';
+import { delegatedRefusal, klogTelemetry, type RestClient } from '#client';
+import type { Certificate, HttpAnswer, IncomingRequest, Process } from '#host';
 import { parseMetricsPath } from './api.ts';
 
 export interface Access {
@@ -9,7 +9,9 @@ export interface Access {
 }
 
 /** Reads the trusted CAs and headers from the extension-apiserver-authentication ConfigMap. Rejects if that's forbidden. */
-export async function readAccess(client: RestClient, crypto: Crypto): Promise<Access> {
+export async function readAccess(client: RestClient, process: Process): Promise<Access> {
+  const { crypto } = process;
+  const telemetry = klogTelemetry(process);
   const { data = {} } = await client.json<{ data?: Record<string, string> }>({
     method: 'GET',
     path: '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication',
@@ -27,7 +29,7 @@ export async function readAccess(client: RestClient, crypto: Crypto): Promise<Ac
     async refusal(request) {
       const [path = ''] = request.path.split('?');
       const target = parseMetricsPath(path);
-      return delegatedRefusal(request, path, client, {
+      return delegatedRefusal(request, path, client, telemetry, {
         frontProxy,
         resourceAttributes: target && { ...target, group: 'metrics.k8s.io', verb: target.name ? 'get' : 'list' },
       });

@@ -108,7 +108,7 @@ export const metricsServer: Program = withFlags(FLAGS, { keepsUnknown: true }, a
   let access: Access;
   try {
     client = restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: 'metrics-server/v0.7.2' });
-    access = await readAccess(client, crypto);
+    access = await readAccess(client, process);
   } catch (error) {
     return stderr.write(`panic: ${errorMessage(error)}\n`).then(() => 1);
   }

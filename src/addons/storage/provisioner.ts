@@ -8,8 +8,8 @@ import {
   classOf,
   PROVISIONED_BY,
   provisionedVolume,
-  PROVISIONER_ANNOTATIONS,
   resources,
+  STORAGE_PROVISIONER,
   storageBytes,
   watchObjects,
   type Controller,
@@ -115,7 +115,7 @@ export const provisioner: Controller<Driver> = {
         const claim = claims.lister.get(key);
         if (!claim) return reclaim(key);
         const { annotations, deletionTimestamp, uid } = claim.metadata;
-        if (annotations?.[PROVISIONER_ANNOTATIONS[1]] !== driver.name || deletionTimestamp) return;
+        if (annotations?.[STORAGE_PROVISIONER] !== driver.name || deletionTimestamp) return;
         if (claim.spec?.volumeName || volumes.lister.get(`pvc-${uid!}`)) return;
         await provision(context, claim, await client.get(resources.storageclasses, classOf(claim)));
       },

@@ -1,4 +1,4 @@
-/** Runs the commands of one page, lesson or task on a simulated cluster, and reports the problems. */
+/** Runs the commands of one page, lesson, task or figure on a simulated cluster, and reports the problems. */
 import type { Lab } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { allSteps, LessonError, setsOwnPace, TaskSession, type Lesson, type Task } from '#lessons';
@@ -6,7 +6,8 @@ import { errorMessage } from '#stdlib';
 import type { StartCluster } from './cluster.ts';
 import { Failure } from './finding.ts';
 import { gapsInCluster, gapsInOutput } from './gaps.ts';
-import { openLesson, type Learner } from './lessons/learner.ts';
+import { pressFigureButton } from './lessons/figure-button.ts';
+import { closeLearner, openLesson, type Learner } from './lessons/learner.ts';
 import { LessonTrials, playThrough } from './lessons/lesson-trials.ts';
 import { followText } from './lessons/run-buttons.ts';
 import { attemptTask, taskTrials } from './lessons/task-trials.ts';
@@ -83,6 +84,17 @@ export async function checkLesson(lesson: Lesson, file: CheckedFile, start: Star
     await followText(learner, { onFinding: report.add, reader }).finally(() => reportClusterGaps(learner.cluster, file));
   });
   trials.close();
+}
+
+/** Presses the figure's button as a reader would. If that works, it gets the trials of any lesson too. */
+export async function checkFigure(figure: Lesson, file: CheckedFile, start: StartCluster): Promise<void> {
+  const { report } = file;
+  report.add({ level: 'note', at: 1, message: "testing that the figure's button gives its answer" });
+  const cluster = await start(figure.id, figure.cluster);
+  const learner = await openLesson(figure, cluster, reportingCommands(cluster, report));
+  const works = await completes(report, () => pressFigureButton(learner));
+  closeLearner(learner);
+  if (works) await checkLesson(figure, file, start);
 }
 
 export async function checkTask(task: Task, file: CheckedFile, start: StartCluster): Promise<void> {

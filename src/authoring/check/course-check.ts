@@ -1,12 +1,12 @@
 /** Checks the files of a course one after the other. Pages share a cluster, and lessons and tasks get their own. */
-import { dirname, join } from 'node:path';
-import { readLesson, readTask } from '#lessons';
+import { dirname, join, posix } from 'node:path';
+import { readFigure, readLesson, readTask } from '#lessons';
 import { originalOf } from '../folder/content.ts';
-import { pathInside, textOf } from '../folder/paths.ts';
+import { isAtOrIn, pathInside, textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { readAllowed } from '../folder/scan.ts';
 import { readContent } from '../site/read-content.ts';
-import { checkLesson, checkTask, completes, type CheckedFile } from './check-file.ts';
+import { checkFigure, checkLesson, checkTask, completes, type CheckedFile } from './check-file.ts';
 import type { StartCluster } from './cluster.ts';
 import { reportUnplayed } from './lessons/unplayed.ts';
 import { PageCheck } from './page-check.ts';
@@ -41,13 +41,18 @@ export class CourseCheck {
   }
 
   async #checkPage(path: string): Promise<void> {
-    if (this.course.foundScenarios.paths.includes(path)) return checkScenario(path, this.course, this.report, this.start);
+    const isScenario = this.course.foundScenarios.paths.includes(path);
+    for (const { file, line, message } of this.course.embeds.problems)
+      if (file === path || (isScenario && isAtOrIn(file, posix.dirname(path))))
+        this.report.forFile(file).add({ level: 'error', at: line, message });
+    if (isScenario) return checkScenario(path, this.course, this.report, this.start);
     await this.#pages.check(path, this.#file(path));
   }
 
-  async #checkContent(kind: 'lesson' | 'task', path: string): Promise<void> {
+  async #checkContent(kind: 'lesson' | 'task' | 'figure', path: string): Promise<void> {
     this.report.played[kind]++;
-    const { problems, warnings } = await readContent({ ...this.course, content: [{ kind, path }], tolerated: new Set() });
+    if (kind === 'figure') this.report.judgeByFindings(path);
+    const { problems, warnings } = await readContent({ ...this.course, tolerated: new Set() }, [{ kind, path }]);
     for (const [level, found] of [
       ['warning', warnings],
       ['error', problems],
@@ -56,6 +61,7 @@ export class CourseCheck {
         if (file === path || originalOf(file) === path) this.report.forFile(file).add({ level, at: line, message });
     if (problems.some(({ file }) => file === path)) return;
     const { text } = this.#file(path);
+    if (kind === 'figure') return checkFigure(readFigure(text, path), this.#file(path), this.start);
     const read = kind === 'task' ? readTask : readLesson;
     for (const [seed, id] of (read(text, path).variant?.ids ?? [undefined]).entries()) {
       const file = this.#file(path, id);

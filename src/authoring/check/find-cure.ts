@@ -1,5 +1,6 @@
 /** Finds the setting of course.yaml that supplies what a command or a pod has lacked. */
 import { basename, posix } from 'node:path';
+import { CONTROL_PLANE_ROLE } from '#releases';
 import { schedulerVerdictOf } from '#rules';
 import { MISSING_FILE } from '#runner';
 import type { FolderCourse } from '../folder/read-course.ts';
@@ -89,7 +90,7 @@ async function lacksWorker({ cluster }: Workspace, pod: Pod): Promise<boolean> {
   const { reasons } = schedulerVerdictOf(pod);
   if (reasons.length !== 1 || reasons[0]!.type !== 'taint') return false;
   const nodes = await listObjects<{ spec: { taints?: { key: string }[] } }>(cluster, '/api/v1/nodes');
-  return nodes.every(({ spec }) => spec.taints?.map(({ key }) => key).join() === 'node-role.kubernetes.io/control-plane');
+  return nodes.every(({ spec }) => spec.taints?.map(({ key }) => key).join() === CONTROL_PLANE_ROLE);
 }
 
 /** Returns the cure for a pod that doesn't become ready. */

@@ -79,7 +79,9 @@ export function gapText(gap: string): string {
   const [, kind = '', what = ''] = /^([^:]+): (.*)/s.exec(gap) ?? [];
   if (kind === 'outside URL') return `the lab can't reach ${what}`;
   if (kind !== 'program' && kind !== 'API') return what;
-  const isKnown = kind === 'program' && isTool(what.split(/[ -]/)[0]!);
+  const [program = ''] = what.split(' ');
+  const isKubectlPlugin = program.startsWith('kubectl-');
+  const isKnown = kind === 'program' && (isTool(program) || isKubectlPlugin);
   return `the lab lacks the ${kind} ${what}${isKnown ? '' : ', or that name is misspelled'}`;
 }
 

@@ -10,12 +10,13 @@ import { CourseError } from '../folder/course-error.ts';
 import { siteDownloadWarnings } from '../folder/mappings.ts';
 import { readCourse, type FolderCourse } from '../folder/read-course.ts';
 import { expandWildcards } from '../folder/wildcards.ts';
+import { figuresOf } from '../site/read-content.ts';
 import { clusterStarter } from './cluster.ts';
 import { CourseCheck } from './course-check.ts';
 import { Report, type Print } from './report.ts';
 import { selectFiles } from './selection.ts';
 
-const USAGE = `Play a course's pages, lessons and tasks on a simulated cluster. For each page or scenario,
+const USAGE = `Play a course's pages, lessons, tasks and figures on a simulated cluster. For each page, scenario or figure,
 it says that all commands ran, where it stopped, or why the result isn't confirmed. It also names
 what the lab lacks, and prints the lines of course.yaml that supply it.
 
@@ -77,11 +78,13 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   }
   if (!folder) throw usageError('Name the course\'s folder, as in "tabernetes check .".');
   const report = new Report(folder, values.verbose ?? false, print);
+  let hasFigure = false;
   try {
     const course = await readCourse(folder, { files: values.files, tracked: values.tracked });
+    hasFigure = course.embeds.hasFigure;
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
     if (names.length === 0) reportWarnings(course, report);
-    for (const file of selectFiles(course, names)) {
+    for (const file of selectFiles(course, names, figuresOf(course))) {
       await check.check(file);
       if (values.fresh) check.closeCluster();
     }
@@ -93,7 +96,7 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
     if (!(error instanceof CourseError) || error.problems.length === 0) throw error;
     for (const { file, line, message } of error.problems) report.forFile(file).add({ level: 'error', at: line, message });
   }
-  if (!report.hasErrors && !Object.values(report.played).some(Boolean))
+  if (!report.hasErrors && !hasFigure && !Object.values(report.played).some(Boolean))
     throw new CourseError("There's nothing to check: no lesson, no task and no Markdown page with commands.");
   print(report.summary);
   return report.hasErrors || (values.strict && report.hasWarnings) ? 1 : 0;

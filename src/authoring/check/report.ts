@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { problemLine } from '../folder/course-error.ts';
 import { cureLines, type Settings } from './cure.ts';
 import { lineOf, type Finding, type OnFinding } from './finding.ts';
-import { tallyOf, verdictText, type Verdict } from './verdict.ts';
+import { emptyVerdict, oneLine, tallyOf, verdictText, type Verdict } from './verdict.ts';
 
 export type Print = (text: string) => void;
 
@@ -22,9 +22,11 @@ const plain = (text: string): string => stripVTControlCharacters(text).replace(/
 export class Report {
   readonly #counts = { error: 0, lacks: 0, warning: 0, skipped: 0, result: 0, note: 0 };
   readonly #seen = new Set<string>();
-  readonly played = { page: 0, scenario: 0, lesson: 0, task: 0 };
-  /** One for each page or scenario, in the order of play. */
+  readonly played = { page: 0, scenario: 0, lesson: 0, task: 0, figure: 0 };
+  /** One for each page, scenario or figure, in the order of play. */
   readonly verdicts: Verdict[] = [];
+  /** The verdicts that follow from a file's findings alone, by path. */
+  readonly #byFindings = new Map<string, Verdict>();
   #commands = 0;
 
   constructor(
@@ -65,6 +67,21 @@ export class Report {
     this.print('');
   }
 
+  /** Gives a file a verdict that follows from its findings: an error stops it, and anything else is a remark. */
+  judgeByFindings(path: string): void {
+    const verdict = emptyVerdict(path);
+    this.verdicts.push(verdict);
+    this.#byFindings.set(path, verdict);
+  }
+
+  #addToVerdict(path: string, level: Finding['level'], line: number, message: string): void {
+    const verdict = this.#byFindings.get(path);
+    if (!verdict || level === 'note') return;
+    const remark = { line, message: oneLine(message) };
+    if (level === 'error') verdict.stops.push({ ...remark, level });
+    else verdict.remarks.push(remark);
+  }
+
   /** Returns the report for one file. A repeated finding, for example from another variant of a lesson, is printed only once. */
   forFile(path: string, text = '', variant?: string): FileReport {
     const file = join(this.folder, path);
@@ -78,6 +95,7 @@ export class Report {
         if (this.#seen.has(key)) return;
         this.#seen.add(key);
         this.#counts[level]++;
+        this.#addToVerdict(path, level, lineAt(at), message);
         if (level !== 'note' || this.isVerbose) print(at, `${level}: ${variant ? `(variant ${variant}) ` : ''}${message}`);
       },
       command: (at, command, output) => {

@@ -7,7 +7,7 @@ import type { FolderCourse } from '../folder/read-course.ts';
 import { expandWildcards } from '../folder/wildcards.ts';
 
 export interface Selected {
-  readonly kind: 'page' | 'lesson' | 'task';
+  readonly kind: 'page' | 'lesson' | 'task' | 'figure';
   readonly path: string;
 }
 
@@ -18,8 +18,9 @@ export interface Selected {
 export function selectFiles(
   { folder, pages, content }: Pick<FolderCourse, 'folder' | 'pages' | 'content'>,
   names: readonly string[],
+  figures: readonly Selected[] = [],
 ): Selected[] {
-  const all: Selected[] = [...pages.map((path) => ({ kind: 'page' as const, path })), ...content];
+  const all: Selected[] = [...pages.map((path) => ({ kind: 'page' as const, path })), ...content, ...figures];
   const filesAt = (full: string): Selected[] => {
     const wanted = pathInside(folder, realPath(full));
     if (wanted === undefined) return [];

@@ -1,9 +1,10 @@
-/** Finds an author's lessons and tasks, with their translations and images. A lesson with mistakes is still recognized. */
+/** Finds an author's lessons, tasks and figures, with their translations and images. A lesson with mistakes is still recognized. */
 import { posix } from 'node:path';
 import type { CourseSettings } from '#course';
 import type { Problem } from '#lessons';
 import { frontMatterOf } from '../pages/front-matter.ts';
 import { codeInMarkdown } from '../pages/markdown/find-code.ts';
+import { findEmbeds, type Embeds, type Output } from './embeds.ts';
 import { encodingOf, encodingWarnings } from './encoding.ts';
 import { isImage, linksIn } from './media.ts';
 import { isMarkdown, pathInside, textOf } from './paths.ts';
@@ -52,7 +53,9 @@ export interface Content {
   readonly content: CourseSettings['content'];
   readonly files: Map<string, Uint8Array>;
   readonly pages: string[];
-  /** The real paths of all lessons, tasks and translations, including those that course.yaml doesn't list. */
+  /** What the pages show with `<tabernetes-lab>`. */
+  readonly embeds: Embeds;
+  /** The real paths of all lessons, tasks, figures and translations, including those that course.yaml doesn't list. */
   readonly sources: ReadonlySet<string>;
   /**
    * The lessons and tasks whose mistakes don't fail a build: unlisted ones that are saved in an unusual form. Courses
@@ -76,7 +79,7 @@ function addImages(scan: Scan, files: Map<string, Uint8Array>): Problem[] {
 }
 
 /** Finds the lessons and tasks. `listed` is the list from course.yaml, if any. Without it, they're sorted by `number`, then by path. */
-export function findContent(root: string, scan: Scan, listed: readonly string[] | undefined): Content {
+export function findContent(root: string, scan: Scan, listed: readonly string[] | undefined, output: Output): Content {
   const markdown = [...scan.files].flatMap(([path, { source }]) => {
     const bytes = isMarkdown(path) && readAllowed(scan, path);
     if (!bytes) return [];
@@ -85,23 +88,41 @@ export function findContent(root: string, scan: Scan, listed: readonly string[] 
     return [{ path, source, bytes, text, number, kind: kindOf(text) ?? (listed?.includes(path) ? 'lesson' : undefined) }];
   });
   const kinds = new Map(markdown.map(({ path, kind }) => [path, kind]));
-  const isTranslation = (path: string): boolean => originalOf(path) !== path && kinds.get(originalOf(path)) !== undefined;
+  const mayBePages = markdown.filter(({ path, kind }) => !kind && !kinds.get(originalOf(path)));
+  const isWithheld = ({ path, text }: (typeof markdown)[number]): boolean =>
+    output !== undefined && (isDraft(text) || scan.files.get(path)!.hiding !== undefined);
+  const embeds = findEmbeds(
+    scan,
+    mayBePages.filter((page) => !isWithheld(page)),
+    output,
+  );
+  // A draft's figure isn't published, and it mustn't pass for a lesson either.
+  const embedded = [...embeds.files, ...findEmbeds(scan, mayBePages.filter(isWithheld), output).files];
+  const figures = new Set(embedded.filter(({ kind }) => kind === 'figure').map(({ path }) => path));
+  const isOnlyFigure = (path: string): boolean =>
+    figures.has(path) && !embedded.some((each) => each.path === path && each.kind !== 'figure');
+  const isContent = (path: string): boolean => kinds.get(path) !== undefined || figures.has(path);
+  const isTranslation = (path: string): boolean => originalOf(path) !== path && isContent(originalOf(path));
   const found = markdown
-    .filter(({ path, source, kind }) => kind && !isTranslation(path) && pathInside(root, source) === path)
+    .filter(({ path, source, kind }) => kind && !isOnlyFigure(path) && !isTranslation(path) && pathInside(root, source) === path)
     .sort((one, other) => one.number - other.number || (naturalKey(one.path) < naturalKey(other.path) ? -1 : 1));
   // A lesson beside the built lab is opened by its URL, and doesn't change what the course assigns.
   const besideLab = found.filter(({ path }) => !listed && scan.sharedOutputs.some((out) => path.startsWith(out)));
   const chosen = new Set(listed ?? found.filter((file) => !besideLab.includes(file)).map(({ path }) => path));
   const files = new Map<string, Uint8Array>();
-  for (const { path, bytes, text } of markdown)
-    if (chosen.has(path) || chosen.has(originalOf(path))) files.set(path, encodingOf(bytes) === 'utf-8' ? bytes : Buffer.from(text));
-  const damaged = markdown.filter(({ path, text }) => !isTranslation(path) && isDamaged(text));
+  const published = new Set([...chosen, ...embeds.files.map(({ path }) => path)]);
+  for (const path of scan.files.keys()) {
+    const bytes = (published.has(path) || published.has(originalOf(path))) && readAllowed(scan, path);
+    if (bytes) files.set(path, encodingOf(bytes) === 'utf-8' ? bytes : Buffer.from(textOf(bytes)));
+  }
+  const damaged = markdown.filter(({ path, text }) => !isTranslation(path) && !figures.has(path) && isDamaged(text));
   const unusual = found.filter(({ bytes }) => !hasUsualFrontMatter(bytes));
-  const sources = new Set(markdown.filter(({ path, kind }) => kind ?? isTranslation(path)).map(({ source }) => source));
+  const sources = new Set([...scan.files].filter(([path]) => isContent(path) || isTranslation(path)).map(([, { source }]) => source));
   const withSecrets = [...scan.files.keys()].filter((path) => isMarkdown(path) && !kinds.has(path));
   return {
     content: [...chosen].map((path) => ({ kind: kinds.get(path) ?? 'lesson', path })),
     files,
+    embeds,
     pages: markdown
       .filter(({ source }) => !sources.has(source))
       .map(({ path }) => path)
@@ -109,6 +130,7 @@ export function findContent(root: string, scan: Scan, listed: readonly string[] 
     sources,
     tolerated: new Set(listed ? [] : unusual.map(({ path }) => path)),
     warnings: [
+      ...embeds.warnings,
       ...damaged.map(({ path }) => ({ file: path, line: 1, message: DAMAGED })),
       ...besideLab.map(({ path }) => ({ file: path, line: 1, message: BESIDE_LAB })),
       ...withSecrets.map((file) => ({ file, line: 1, message: whyMissing(scan, file) })),

@@ -8,6 +8,7 @@ import { COURSE_FILE, readCourseFile, requireId, type CourseFile } from '../sett
 import { readTexts } from '../settings/texts-file.ts';
 import { findContent, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
+import type { Output } from './embeds.ts';
 import { encodingWarnings } from './encoding.ts';
 import { dropHidden, UNLISTED_SCENARIO, type ScenarioFolders } from './hidden-files.ts';
 import { restoreForPreview, restoreUsed } from './hidden-uses.ts';
@@ -35,7 +36,7 @@ export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
   readonly isBuild?: boolean;
 }
 
-export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated'> {
+export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated' | 'embeds'> {
   readonly folder: string;
   readonly filesFolder: string;
   /** The Markdown files that aren't lessons, tasks or their translations, and each scenario's index.json, in reading order. */
@@ -268,6 +269,11 @@ function hiddenIn(scan: Scan, homeScan: Scan, nameOf: (path: string) => string):
   return hidden;
 }
 
+function outputOf({ isBuild, pages }: ReadOptions): Output {
+  if (!isBuild) return undefined;
+  return pages ? 'pages' : 'lab';
+}
+
 const untrackedIn = (scan: Scan, paths: readonly string[]): string[] => paths.filter((path) => !scan.files.get(path)!.isTracked);
 
 /** Reads the course in the folder `given`. Rejects with a CourseError that lists every mistake in course.yaml. */
@@ -289,7 +295,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
 
   await file.images.checkLikes();
   const texts = checkSettings(file, scan, homeScan);
-  const content = findContent(folder, scan, file.content);
+  const content = findContent(folder, scan, file.content, outputOf(options));
   const settingsFiles = [COURSE_FILE, file.texts ?? COURSE_FILE].map((path) => join(folder, path));
   const named: string[] = [];
   const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles, (path) => named.push(path)));
@@ -331,6 +337,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     hidden: hiddenIn(scan, homeScan, nameOf),
     warnings: [...ofSettings, ...content.warnings, ...privacyWarnings(scan, homeScan, content, named, nameOf), ...(texts?.warnings ?? [])],
     tolerated: content.tolerated,
+    embeds: content.embeds,
     untracked: [...new Set([...untrackedIn(homeScan, Object.keys(files)).map(nameOf), ...untrackedIn(scan, [...content.files.keys()])])],
     isCheckout: tracking.isCheckout,
     gitFailure: homeTracking.failure ?? tracking.failure,

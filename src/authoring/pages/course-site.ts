@@ -5,7 +5,8 @@
 import { posix } from 'node:path';
 import type { Problem } from '#lessons';
 import { decodePercent } from '#stdlib';
-import { SITE_TEXTS } from '#texts/site-texts.ts';
+import { inLanguage } from '#texts/bundled.ts';
+import { SITE_TEXTS } from '#texts/en/site.ts';
 import { hashOf } from '../folder/identity.ts';
 import { LAB_FOLDER } from '../folder/output-folder.ts';
 import { realPath, textOf } from '../folder/paths.ts';
@@ -22,6 +23,8 @@ import { escapeHtml } from './html.ts';
 import { createLinker, lessonQuery, svgUrlOf } from './links.ts';
 import { filesIn, fileView, pageListing } from './listings.ts';
 import { createHighlight } from './markdown/code.ts';
+import { labTagsIn } from './markdown/find-tags.ts';
+import { isLabAttribute, LAB_TAG } from './markdown/lab-tag.ts';
 import { distinctTitles, renderFile, titleOf } from './outline.ts';
 import type { Page } from './page.ts';
 import type { PictureDownloads, RemotePicture } from './remote-pictures.ts';
@@ -34,6 +37,8 @@ interface Found {
   readonly linked: Target[];
   readonly warnings: Problem[];
   readonly remotePictures: RemotePicture[];
+  /** The names of the tags that the page has lost. */
+  readonly dropped: string[];
 }
 
 export interface Made extends Found {
@@ -67,7 +72,7 @@ async function frameOf(
 ): Promise<Frame> {
   const { language = 'en' } = course;
   const own = Object.entries(await textsWithPrefix(course, 'site.')).map(([key, text]) => [key.slice('site.'.length), text] as const);
-  const texts = { ...SITE_TEXTS[/^de\b/.test(language) ? 'de' : 'en'], ...Object.fromEntries(own) };
+  const texts = { ...inLanguage(SITE_TEXTS, language), ...Object.fromEntries(own) };
   const home = addresses.byAddress.get(HOME)!;
   const content = await course.read('content');
   const titles = distinctTitles(pages.filter(({ isUnlisted }) => !isUnlisted));
@@ -100,6 +105,17 @@ async function frameOf(
 export function lineOf(text: string, target: string): number {
   const forms = [`](${target}`, target, decodePercent(target), target.replaceAll('&', '&amp;')];
   return text.slice(0, forms.map((form) => text.indexOf(form)).find((at) => at >= 0) ?? 0).split('\n').length;
+}
+
+function labAttributeWarnings(file: string, text: string): Problem[] {
+  return labTagsIn(text).flatMap(({ line, attributes }) =>
+    [...attributes.keys()]
+      .filter((name) => !isLabAttribute(name))
+      .map((name) => {
+        const reason = name === 'src' ? "a page always shows the site's own lab" : `<${LAB_TAG}> has no such attribute in these pages`;
+        return { file, line, message: `"${name}" is dropped: ${reason}` };
+      }),
+  );
 }
 
 export class CourseSite {
@@ -145,7 +161,7 @@ export class CourseSite {
   /** Returns what is at a target's address, or undefined if its file mustn't be published. `extra` is the preview's own HTML. */
   make(target: Target, extra: Pick<Frame, 'head' | 'banner'> = {}): Made | undefined {
     const { address, path } = target;
-    const found: Found = { linked: [], warnings: [], remotePictures: [] };
+    const found: Found = { linked: [], warnings: [], remotePictures: [], dropped: [] };
     const made = (content: Content): Made => ({ body: framed({ ...this.frame, ...extra }, content), ...found });
     if (target.kind === 'page') {
       const { generatorSyntax, ...content } = this.#pageContent(target.page, address, found);
@@ -164,7 +180,8 @@ export class CourseSite {
     return target.kind === 'copy' ? { body: bytes, ...found } : titled(fileView(path, bytes, this.#highlight));
   }
 
-  #pageContent(page: Page, address: string, { linked, warnings, remotePictures }: Found): Content & Pick<Made, 'generatorSyntax'> {
+  #pageContent(page: Page, address: string, found: Found): Content & Pick<Made, 'generatorSyntax'> {
+    const { linked, warnings, remotePictures } = found;
     const { text, title, readMarker, attributes, source = page.path } = page;
     const links = this.#linksFor({
       address,
@@ -180,13 +197,15 @@ export class CourseSite {
         return isSvg(copy.name) ? svgUrlOf(copy.bytes) : urlBetween(address, this.frame.labFolder + copy.name);
       },
     });
-    const { html, headings, generatorSyntax } = renderFile(source, text, {
+    const { html, headings, generatorSyntax, dropped } = renderFile(source, text, {
       links,
       title,
       readMarker,
       texts: this.frame.texts,
       highlight: this.#highlight,
     });
+    found.dropped.push(...dropped);
+    warnings.push(...labAttributeWarnings(source, text));
     // An index page that has only front matter leaves its content to a generator's theme.
     const isEmpty = posix.basename(address) === HOME && html.replace(/<h1[^]*?<\/h1>/, '').trim() === '';
     return { address, title, headings, attributes, generatorSyntax, html: isEmpty ? html + pageListing(this.frame, address) : html };

@@ -1,5 +1,5 @@
 /** The HTML around a page: the header, the contents, the page's own headings, and the links to its neighbors. It needs no script. */
-import type { SiteTexts } from '#texts/site-texts.ts';
+import type { SiteTexts } from '#texts/en/site.ts';
 import { HOME, urlBetween } from './addresses.ts';
 import { attributesText, escapeHtml, type Attributes } from './html.ts';
 import type { Heading } from './markdown/render.ts';

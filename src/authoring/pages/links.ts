@@ -4,8 +4,10 @@ import { posix, resolve } from 'node:path';
 import type { CourseSettings } from '#course';
 import { decodePercent } from '#stdlib';
 import { originalOf } from '../folder/content.ts';
+import { embeddedPath } from '../folder/embeds.ts';
+import { pathsMeant } from '../folder/link-paths.ts';
 import { isImage } from '../folder/media.ts';
-import { foldersAbove, pathInside } from '../folder/paths.ts';
+import { pathInside } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { whyMissing } from '../folder/scan.ts';
 import { isSvg, urlBetween, type Addresses, type Target } from './addresses.ts';
@@ -33,9 +35,6 @@ export interface Linking {
   copyOf(url: string): string | undefined;
 }
 
-/** Where VitePress, Hugo and Docusaurus keep the files that they serve from the root. */
-const STATIC_FOLDERS = ['', 'public', 'static'];
-
 export const lessonQuery = ({ kind, path }: CourseSettings['content'][number]): string => `?${kind}=${encodeURIComponent(path)}`;
 
 export const svgUrlOf = (bytes: Buffer): string => `data:image/svg+xml;base64,${bytes.toString('base64')}`;
@@ -44,17 +43,6 @@ export const svgUrlOf = (bytes: Buffer): string => `data:image/svg+xml;base64,${
 const folded = (path: string): string => path.normalize().toLowerCase();
 /** Generators differ in what they do with a heading's punctuation. */
 const lettersOf = (id: string): string => folded(id).replace(/[^\p{L}\p{N}]/gu, '');
-
-/** Lists the paths that a link may mean, the likeliest first. A site's root may be any folder above the page. */
-function pathsMeant(source: string, written: string): string[] {
-  const path = decodePercent(written).replaceAll('\\', '/');
-  const roots = foldersAbove(source).flatMap((folder) => STATIC_FOLDERS.map((name) => posix.join(folder, name)));
-  // A generator serves a.md as a/, so its relative links may start one level deeper.
-  const starts = path.startsWith('/') ? ['.', ...roots] : [posix.dirname(source), source.replace(/\.md$/i, '')];
-  return starts
-    .map((start) => posix.join(start, path).replace(/\/$/, ''))
-    .flatMap((each) => [each, `${each.replace(/\.html?$/, '')}.md`, each.replace(/(^|\/)index\.html?$/, '') || '.']);
-}
 
 /** Returns the path in the course that a URL of its own repository names, on GitHub or GitLab. Every ref means the course's files. */
 function pathInRepository(url: string, { repository, folder, filesFolder }: FolderCourse): string | undefined {
@@ -159,5 +147,6 @@ export function createLinker(site: LinkedSite): (linking: Linking) => Links {
     link: (written) => link(written, linking),
     ownLink: (url) => ownLink(url, linking),
     picture: (written) => picture(written, linking),
+    embedded: (written) => embeddedPath(course.scan, linking.source, written),
   });
 }

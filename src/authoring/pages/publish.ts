@@ -10,6 +10,7 @@ import type { SiteFiles } from '../site/add-course.ts';
 import { HOME, isSvg } from './addresses.ts';
 import worker from './browser/service-worker.mjs?raw';
 import { CourseSite, lineOf, SITE_ASSETS } from './course-site.ts';
+import { droppedTagWarnings } from './dropped-tags.ts';
 import { outlineOf } from './outline.ts';
 import type { Page } from './page.ts';
 import { PictureDownloads, settingWarnings, type RemotePicture } from './remote-pictures.ts';
@@ -18,7 +19,7 @@ const MEBIBYTE = 1024 ** 2;
 /** Every reader's browser downloads the offline copy unasked, so it leaves out large files. */
 const OFFLINE_BYTES_MAX = { file: 5 * MEBIBYTE, total: 50 * MEBIBYTE } as const;
 /** The lab's files that a page loads itself, so that the lab's service worker never sees the request. */
-const LOADED_BY_PAGES = ['live.js', 'scenario.js', 'favicon.svg'];
+const LOADED_BY_PAGES = ['live.js', 'tabernetes-lab.js', 'scenario.js', 'favicon.svg'];
 
 export interface PublishedPages {
   /** By their paths in the site. */
@@ -84,14 +85,17 @@ export async function publishPages(course: FolderCourse, lab: SiteFiles): Promis
   const files = { ...inLabFolder({ ...SITE_ASSETS, ...site.downloads.files }) };
   const remotePictures: RemotePicture[] = [];
   const generatorSyntax = new Map<Page, string>();
+  const dropped = new Map<Page, readonly string[]>();
   for (const target of targets) {
     const made = site.make(target)!;
     files[target.address] = made.body;
     warnings.push(...made.warnings);
     remotePictures.push(...made.remotePictures);
     if (target.kind === 'page' && made.generatorSyntax) generatorSyntax.set(target.page, made.generatorSyntax);
+    if (target.kind === 'page') dropped.set(target.page, made.dropped);
     for (const linked of made.linked) targets.add(linked);
   }
+  warnings.push(...droppedTagWarnings(dropped));
   // These come first, because a build shows only so many warnings.
   warnings.unshift(...generatorWarnings(generatorSyntax), ...settingWarnings(remotePictures, course.copyRemotePictures));
   const ofLab = Object.fromEntries(Object.entries(lab).filter(([name]) => LOADED_BY_PAGES.includes(name)));

@@ -2,6 +2,7 @@
 import { hashOf } from '../folder/identity.ts';
 import { HOME, type Target } from '../pages/addresses.ts';
 import { plainFrame } from '../pages/course-site.ts';
+import { droppedTagWarnings } from '../pages/dropped-tags.ts';
 import { framed } from '../pages/frame.ts';
 import { attributesText, escapeHtml } from '../pages/html.ts';
 import { settingWarnings } from '../pages/remote-pictures.ts';
@@ -37,6 +38,7 @@ export async function previewOf(state: PreviewState, target: Target): Promise<Bu
     ...(withheld ? [`A build doesn't publish this page (${withheld}).`] : []),
     ...state.warnings.filter((line) => target.address === HOME || line.startsWith(`${target.path}:`)),
     ...[...settingWarnings(plain.remotePictures, state.course?.copyRemotePictures), ...plain.warnings].map(problemLine),
+    ...(target.kind === 'page' ? droppedTagWarnings(new Map([[target.page, plain.dropped]])).map(problemLine) : []),
   ];
   const banner = problemList('Errors', state.errors) + problemList('Warnings', warnings);
   return state.site?.make(target, { head: reloadTag(state), banner })?.body;

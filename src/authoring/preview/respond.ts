@@ -48,7 +48,11 @@ function labReply(state: PreviewState, name: string, query: URLSearchParams): Re
   if (['', 'index.html', 'index.htm'].includes(name)) {
     // Block only the lesson that has a mistake. The other lessons and the dock (the lab embedded in a course page) still open.
     const file = query.get('lesson') ?? query.get('task');
-    const isBlocked = !query.has('dock') && state.errors.some((error) => file === null || error.startsWith(file.replace(/md$/, '')));
+    // A figure shows its own mistakes.
+    const isBlocked =
+      !query.has('dock') &&
+      !query.has('figure') &&
+      state.errors.some((error) => file === null || error.startsWith(file.replace(/md$/, '')));
     if (!state.course || isBlocked) return errorPage(state, LAB_PATH.slice(1) + name);
     return reply(HTML, String(state.labFiles['index.html']).replace('</head>', `${reloadTag(state)}</head>`));
   }
@@ -85,6 +89,7 @@ async function courseReply(state: PreviewState, course: FolderCourse, { addresse
 
 /** Answers a request. Returns undefined for a static file of the lab, which the caller serves unchanged. */
 export function respond(state: PreviewState, url: string): Reply | Promise<Reply> | undefined {
+  if (!URL.canParse(url, 'http://preview.invalid')) return redirect('/');
   const { pathname, searchParams, search } = new URL(url, 'http://preview.invalid');
   const path = decodePercent(pathname);
   if (path.startsWith(LAB_PATH)) return labReply(state, path.slice(LAB_PATH.length), searchParams);

@@ -35,7 +35,7 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles, 
   try {
     const course = withScenarios(await readCourse(folder, options));
     const { problems, warnings } = await readContent(course);
-    const labFiles = await siteWithCourse(site, { ...course, isPreview: true });
+    const labFiles = await siteWithCourse(site, { ...course, isPreview: true, hasPages: true });
     const isInScenario = (path: string): boolean =>
       course.scenarios !== undefined && (path.endsWith('.json') || course.foundScenarios.owns(path));
     const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path) || isInScenario(path));

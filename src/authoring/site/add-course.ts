@@ -35,7 +35,7 @@ const scriptJson = (value: unknown): string =>
 /** Returns the lab's HTML page with the course's manifest added. `publish` stores an archive and returns its URL. */
 async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffer, path: string) => string): Promise<string> {
   const archives: CourseManifest['archives'] = {};
-  const { mappings, namedSamples } = course;
+  const { hasPages, mappings, namedSamples } = course;
   for (const part of [...PARTS, ...(mappings ?? []).map((mapping) => mapping.part)]) {
     const files = await course.read(part);
     const hash = part === 'files' ? course.filesHash : hashOfFiles(files);
@@ -46,7 +46,15 @@ async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffe
   // Copy the fields one by one, so that paths on the author's disk aren't published.
   const { id, title, repository, cluster, servicesOnLocalhost, content, builtInContent, isPreview, language, executables } = course;
   const settings = { id, title, repository, cluster, servicesOnLocalhost, content, builtInContent, isPreview, language, executables };
-  const manifest: CourseManifest = { ...settings, mappings, namedSamples, images: course.images, scenarios: course.scenarios, archives };
+  const manifest: CourseManifest = {
+    ...settings,
+    hasPages,
+    mappings,
+    namedSamples,
+    images: course.images,
+    scenarios: course.scenarios,
+    archives,
+  };
   return page.replace('</head>', (end) => `<script type="application/json" id="course">${scriptJson(manifest)}</script>\n${end}`);
 }
 
@@ -54,8 +62,8 @@ export const singleFileWithCourse = (page: string, course: AuthorCourse): Promis
   pageWith(page, course, (zip) => `data:application/zip;base64,${zip.toString('base64')}`);
 
 /**
- * Adds the author's texts and values to live.js, whose last line holds its translations. The script's size limit leaves room for only
- * one language besides English, so any other language replaces German.
+ * Adds the author's texts and values to live.js, whose last line holds its translations. The script's size limit leaves little room,
+ * so the texts of a course that isn't in English replace the other built-in translations.
  */
 export function liveWithTexts(
   script: string,

@@ -9,6 +9,7 @@ import { foldersAbove, isMarkdown, relativePath } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import type { PublishedPages } from '../pages/publish.ts';
 import { COURSE_FILE } from '../settings/course-file.ts';
+import { figuresOf } from './read-content.ts';
 import type { TeacherFiles } from './teacher-files.ts';
 
 /** The most items of each kind that a summary shows. */
@@ -142,7 +143,7 @@ export async function describeCourse(
   return [
     ...section('Published in the home directory', inHome),
     ...section('Published only in the site', onlyInSite),
-    ...section('Published as lessons and tasks', asContent),
+    ...section(figuresOf(course).length > 0 ? 'Published as lessons, tasks and figures' : 'Published as lessons and tasks', asContent),
     ...section('Published for URLs', describeMappings(course, isVerbose)),
     ...section('Pictures copied from other hosts', shortened(site?.copied ?? [], isVerbose ? Infinity : SHOWN.examples)),
     ...section('Packed from the output folder', listed(Object.keys(teacherFiles?.files ?? {}))),

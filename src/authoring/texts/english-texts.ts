@@ -1,26 +1,20 @@
 /** Lists every interface text in English, by its key. */
-import { faults } from '#lab/faults';
-import { LIVE_TEXTS } from '#live';
 import { fnv1a } from '#stdlib';
+import { english as faultActions } from '#texts/en/fault-actions.ts';
+import { english as live } from '#texts/en/live.ts';
+import { english as panelTitles } from '#texts/en/panel-titles.ts';
 import { labelKey, type FlatTexts } from '#texts/overlay.ts';
-import { PANEL_TITLES } from '#texts/panel-titles.ts';
-import { scormTexts } from '#texts/scorm-texts.ts';
-import { SITE_TEXTS } from '#texts/site-texts.ts';
 import { pageCatalogs } from '#texts/page-catalogs.ts';
 import { deriveMessages } from './derive-messages.ts';
 import { writtenMessages } from './written-messages.ts';
 
-export const englishCatalogs = (): Record<string, unknown> => ({
-  live: LIVE_TEXTS,
-  ...pageCatalogs(),
-  scorm: scormTexts.en,
-  site: SITE_TEXTS.en,
-});
+/** The texts of live.js come first, because a course's readers see them first. */
+export const englishCatalogs = (): Record<string, unknown> => ({ live, ...pageCatalogs() });
 
-export function englishLabels(): string[] {
-  const acts = faults.flatMap(({ texts, onLink, remedy }) => [texts, onLink, remedy?.texts]);
-  return [...Object.values(PANEL_TITLES).map(({ en }) => en), ...acts.flatMap((act) => (act ? [act.en.title, act.en.does] : []))];
-}
+export const englishLabels = (): string[] => [
+  ...Object.values(panelTitles),
+  ...Object.values(faultActions).flatMap(({ title, does }) => [title, does]),
+];
 
 /** Returns every English text, keyed by the path under which the page looks it up. */
 export function englishByPath(): FlatTexts {

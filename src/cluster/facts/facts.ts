@@ -76,7 +76,10 @@ const sentences: Sentences = {
       ? "The browser's storage is full. Free up space, or save the cluster to a file."
       : `The lab couldn't save its state: ${reason}`,
   'storage-has-room': () => "The lab is no longer waiting for room in the browser's storage.",
-  'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are powered on, ${quorum} are needed`,
+  'no-quorum': ({ present, members, quorum }) =>
+    members === 1
+      ? 'no quorum: the only etcd member is powered off'
+      : `no quorum: ${present} of ${members} etcd members ${present === 1 ? 'is' : 'are'} powered on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane node is powered on',
   'no-answer': () => 'The workstation gets no response from the API server. The cluster has resumed with the faults that it had.',
   'certificates-expired': () =>

@@ -29,3 +29,4 @@ export {
   withStoredVersion,
   type UrlSpec,
 } from './versions.ts';
+export { shapeKey } from './shape-key.ts';

@@ -43,7 +43,7 @@ const joinCommand =
       lazyTool(({ kubeadmWith }) =>
         withVersion(
           installedVersion(process.files, 'kubeadm'),
-          kubeadmWith(units, { onDiscovery: (version) => matchCluster(process, version) }),
+          kubeadmWith(units, { onDiscovery: (version) => matchCluster(process, version), needsEveryMember: true }),
         ),
       ),
       { name: 'kubeadm', argv, stdout: output, stderr: output, privileged: true },

@@ -1,9 +1,10 @@
 /** Installs the user's objects with stand-ins for their containers, supplies what they lack, and waits for their pods. */
 import type { Node, Pod, PodSpec } from '#api';
 import { initAndAppContainers, isPodReady, isPodTerminal } from '#rules';
+import { withoutNulls } from '#stdlib';
 import type { Cluster } from './cluster.ts';
 import { mistakenImages } from './images.ts';
-import { labelOf, withoutNulls, type Entry, type Manifest } from './manifests.ts';
+import { labelOf, type Entry, type Manifest } from './manifests.ts';
 import { NodeLabels } from './node-labels.ts';
 import { isDefinition, isLongRunning, isWebhookConfiguration, isWorkload, podSpecOf } from './selection.ts';
 import { droppedWarnings, portWarnings, programFor, startSecondsOf, withStandIns } from './stand-ins.ts';

@@ -35,15 +35,6 @@ export function listAt(value: unknown, ...path: string[]): unknown[] {
   return Array.isArray(found) ? found : [];
 }
 
-/** Drops the fields without a value, as the API server does. Charts often leave them. */
-export const withoutNulls = (object: Manifest): Manifest =>
-  JSON.parse(
-    JSON.stringify(object, (_key, value: unknown) => {
-      if (Array.isArray(value)) return value.filter((item) => item !== null);
-      return value ?? undefined;
-    }),
-  ) as Manifest;
-
 export const groupOf = ({ apiVersion }: Manifest): string => (apiVersion.includes('/') ? apiVersion.split('/')[0]! : '');
 
 export const nameOf = ({ metadata }: Pick<Manifest, 'metadata'>): string =>

@@ -3,7 +3,7 @@
  * so that what is pinned stays pinned. Pure.
  */
 import type { Node, NodeSelector, PersistentVolume, Pod, PodSpec } from '#api';
-import { matchesNodeAffinity, matchesNodeSelector } from '#rules';
+import { isControlPlaneNode, matchesNodeAffinity, matchesNodeSelector } from '#rules';
 import type { Manifest } from './manifests.ts';
 import { isLongRunning, podSpecOf, withPodSpec } from './selection.ts';
 import type { Supplied } from './supplies.ts';
@@ -26,7 +26,7 @@ export class NodeLabels {
   readonly #replaced = new Map<string, Map<string, string>>();
 
   constructor(private readonly nodes: readonly Node[]) {
-    this.#workers = nodes.filter(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined);
+    this.#workers = nodes.filter((node) => !isControlPlaneNode(node));
   }
 
   /** Returns a valid workload or PersistentVolume with selectors that some node matches. */

@@ -6,9 +6,10 @@ import type { PersistentVolume, StatefulSet } from '#api';
 import { controllerOf, selectorFromLabelSelector } from '#apimachinery';
 import { isMirrorPod, keyOf, requestOf, untoleratedTaint, type NodeObject, type PodObject } from '#diagnoses';
 import type { DrillReport, DrillWorkload } from '#lab';
-import { workloadKeyOf } from '#lab/drill';
+import { rowKey, workloadKeyOf } from '#lab/drill';
 import {
   hasSchedulerReason,
+  isControlPlaneNode,
   isPodTerminal,
   matchesNodeAffinity,
   matchesNodeSelector,
@@ -96,7 +97,7 @@ export class NodeSizer {
     private readonly installed: Installed,
     private readonly size: Pick<ClusterOptions, 'cpus' | 'memoryBytes'>,
   ) {
-    this.#workers = installed.nodes.filter(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined);
+    this.#workers = installed.nodes.filter((node) => !isControlPlaneNode(node));
     this.#groups = groupsOf(installed, this.#workers);
   }
 
@@ -128,7 +129,7 @@ export class NodeSizer {
     let advice: string | undefined;
     const advised = (row: DrillWorkload): DrillWorkload => {
       if (row.finding.what !== 'noCapacity') return row;
-      const group = this.#groups.find(({ key }) => key === `${row.kind} ${row.name}`);
+      const group = this.#groups.find(({ key }) => key === rowKey(row));
       if (!group || !this.#lacksOnlySize(group, row.trial?.machine)) return row;
       advice ??= this.#sizeAdvice();
       return advice ? { ...row, cure: `${row.cure} ${advice}` } : row;

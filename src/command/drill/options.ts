@@ -1,5 +1,5 @@
 /** Reads the command line of `tabernetes drill`. */
-import { maybeParseQuantity, quantityValue } from '#apimachinery';
+import { isDns1123Label, maybeParseQuantity, quantityValue } from '#apimachinery';
 import { DRILL_ACTIONS, type DrillAction } from '#lab';
 import { CURRENT, MINORS } from '#releases';
 import { DEFAULT_SPEC, WORKER_SIZE } from '#spec';
@@ -8,7 +8,6 @@ import { readArguments, UsageError } from '../arguments.mjs';
 
 const WORKERS = { default: 3, most: 20 } as const;
 const ZONES_MAX = 9;
-const NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 const OPTIONS = {
   namespace: { type: 'string', short: 'n' },
@@ -78,7 +77,7 @@ function choice<T extends string>(option: string, text: string | undefined, choi
 }
 
 function name(option: string, text: string | undefined): string | undefined {
-  if (text !== undefined && !NAME.test(text)) throw invalid(option, text, 'a name of lowercase letters, digits and dashes');
+  if (text !== undefined && isDns1123Label(text).length > 0) throw invalid(option, text, 'a name of lowercase letters, digits and dashes');
   return text;
 }
 

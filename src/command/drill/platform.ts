@@ -2,6 +2,7 @@
  * Gives the cluster what the application expects of it: namespaces, StorageClasses, paths on nodes and an ingress controller. The
  * cluster's own pods run on the control plane node, so that they neither take up room on a worker node nor fail with it.
  */
+import { CONTROL_PLANE_ROLE } from '#releases';
 import type { Cluster } from './cluster.ts';
 import { entriesOf, fieldOf, listAt, parseDocuments, textAt, type Entry, type Manifest } from './manifests.ts';
 import { creationCommand, nodePathsOf, type NodePath } from './node-paths.ts';
@@ -9,7 +10,7 @@ import type { Options } from './options.ts';
 import { isWorkload, podSpecOf, without } from './selection.ts';
 import { assumeStorage, describeStorage, storageClassOf, type AssumedClass } from './storage.ts';
 
-const ON_CONTROL_PLANE = { 'node-role.kubernetes.io/control-plane': '' };
+const ON_CONTROL_PLANE = { [CONTROL_PLANE_ROLE]: '' };
 /** A drill doesn't measure the Services that this field manager created. */
 const APPLY = ['kubectl', 'apply', '--field-manager=addon-manager', '-f', '-'];
 /** The annotations that decide which backend gets a request. The others configure what a stand-in lacks, such as TLS or a login. */

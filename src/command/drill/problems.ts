@@ -1,4 +1,5 @@
 /** Words the reasons for the exit code 2 that don't keep a drill from running. Pure. */
+import { rowKey } from '#lab/drill';
 import type { Supplied } from './supplies.ts';
 
 const LINES_MAX = 20;
@@ -26,10 +27,7 @@ export function problemText({ rejections, unhealthy, missing, podless, nodeAdvic
     ...part("The application isn't healthy to begin with.", unhealthy),
     unhealthy.length > 0 && nodeAdvice,
     rejections.length + unhealthy.length > 0 && 'To test the rest without something, name it with --ignore.',
-    ...part(
-      'These are missing from the manifests, or misspelled.',
-      missing.map(({ kind, name }) => `${kind} ${name}`),
-    ),
+    ...part('These are missing from the manifests, or misspelled.', missing.map(rowKey)),
     ...part('These lead to no pod of the manifests. An operator or the application itself may create or label their pods.', podless),
     missing.length + podless.length > 0 && 'If your cluster has all of these, add --allow-missing.',
   ];

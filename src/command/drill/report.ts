@@ -1,5 +1,6 @@
 /** The report of `tabernetes drill`, which --json prints, and its verdict. Pure. */
 import { compareResults, type DrillReport, type DrillResult, type DrillTrial, type DrillWorkload } from '#lab';
+import { rowKey } from '#lab/drill';
 import type { SkippedFile } from './input.ts';
 import type { ClusterOptions } from './options.ts';
 import type { InertObject } from './selection.ts';
@@ -87,7 +88,7 @@ export function concernsOf({ workloads, trials, unmeasured }: Pick<Report, 'work
   const concerns: Concern[] = [];
   for (const row of workloads) {
     const { verdict, trial } = row;
-    const subject = `${row.kind} ${row.name}`;
+    const subject = rowKey(row);
     const text = trial ? `${titleOf(trial)}: ${subject}: ${verdictOf(row)}.` : `${subject} wasn't measured.`;
     if (verdict !== 'survives' && !row.isScaledToZero) concerns.push({ what: verdict, subject, text });
   }

@@ -1,14 +1,14 @@
 /** Installs the application on a new cluster, runs the drill, and puts the report together. */
 import type { DrillOptions, DrillReport, DrillStart, DrillWorkload } from '#lab';
-import { jobNote, workloadKeyOf, type Batch } from '#lab/drill';
+import { jobNote, rowKey, unmeasuredLine, workloadKeyOf, type Batch } from '#lab/drill';
 import { isPodReady, isPodTerminal, isSystemObject } from '#rules';
-import { errorMessage } from '#stdlib';
+import { errorMessage, withoutNulls } from '#stdlib';
 import { keyOf, type PodObject } from '#diagnoses';
 import { installApplication, listPods, type Application } from './application.ts';
 import { Cluster } from './cluster.ts';
 import { ignoreObjects } from './ignore.ts';
 import type { Input } from './input.ts';
-import { fieldOf, InputError, labelOf, listAt, nameOf, textAt, withoutNulls, type Entry, type Manifest } from './manifests.ts';
+import { fieldOf, InputError, labelOf, listAt, nameOf, textAt, type Entry, type Manifest } from './manifests.ts';
 import { NodeSizer } from './node-size.ts';
 import type { Options } from './options.ts';
 import { installPlatform, planPlatform } from './platform.ts';
@@ -33,9 +33,7 @@ const SUPPLIED_LISTS = {
 
 function nothingToTest(why: string, { skippedFiles }: Input, inert: readonly InertObject[] = []): InputError {
   const files = byReason(skippedFiles, ({ path }) => path).map((line) => `Skipped as ${line}`);
-  return new InputError(
-    [`There's nothing to test: ${why}.`, ...byReason(inert, ({ kind, name }) => `${kind} ${name}`), ...files].join('\n'),
-  );
+  return new InputError([`There's nothing to test: ${why}.`, ...byReason(inert, rowKey), ...files].join('\n'));
 }
 
 /** A drill skips what is named like the cluster's own Services, unless it has visitors already. Returns what can't have any. */
@@ -84,6 +82,14 @@ function podlessTargets(objects: readonly Manifest[]): string[] {
   return [...services, ...objects.filter((each) => each.kind === 'Ingress' && leadsThere(each))].map(labelOf);
 }
 
+/** Separates the targets that fail because the manifests have no pod for them from the other problems. */
+function splitProblems({ problems, unmeasured }: DrillStart, objects: readonly Manifest[]): { podless: string[]; unhealthy: string[] } {
+  const failing = unmeasured.filter(({ isUnhealthy }) => isUnhealthy);
+  const podless = podlessTargets(objects).flatMap((key) => failing.filter((target) => rowKey(target) === key));
+  const theirLines = podless.map(unmeasuredLine);
+  return { podless: podless.map(rowKey), unhealthy: problems.filter((line) => !theirLines.includes(line)) };
+}
+
 /** Returns a row for each workload that was never created. */
 function uncreatedRows({ inert }: Selection, { rejected }: Application): Row[] {
   const rowOf = (object: Manifest, summary: string): Row => {
@@ -103,7 +109,7 @@ function uncreatedRows({ inert }: Selection, { rejected }: Application): Row[] {
 
 /** Returns the trials and the rows, without the cluster's `own` workloads and the data that only the page needs. */
 function resultsIn(drilled: DrillReport, own: ReadonlySet<string>): Pick<Report, 'trials' | 'workloads'> {
-  const rowsOf = (rows: readonly DrillWorkload[]): Row[] => rows.filter(({ kind, name }) => !own.has(`${kind} ${name}`)).map(plainRow);
+  const rowsOf = (rows: readonly DrillWorkload[]): Row[] => rows.filter((row) => !own.has(rowKey(row))).map(plainRow);
   const trials = drilled.trials.map(({ finding: _finding, foldKey: _foldKey, workloads, ...trial }) => ({
     ...trial,
     workloads: rowsOf(workloads),
@@ -119,7 +125,7 @@ function notesOf(
   ignored: readonly string[],
 ): Report['notes'] {
   const jobs = entries.map(({ object }) => object).filter((object) => isJob(object) && object.metadata.name && !rejected.has(object));
-  const gone = jobs.filter((job) => !notes.some(({ kind, name }) => `${kind} ${name}` === labelOf(job)));
+  const gone = jobs.filter((job) => !notes.some((note) => rowKey(note) === labelOf(job)));
   const all = [...notes, ...gone.map((job) => jobNote(withoutNulls(job) as unknown as Batch))];
   const lacksPods = ignored.length > 0 || inert.some(({ reason }) => reason === REASONS.unknownKind || reason === REASONS.customResource);
   const reservation = lacksPods ? " It may be meant for pods that didn't run here." : '';
@@ -162,11 +168,11 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
   const sizer = await NodeSizer.read(cluster, options.cluster);
   const nodeAdvice = sizer.adviceForStart();
   let error: string | undefined;
-  const onStart = ({ problems }: DrillStart): void => {
-    const podless = podlessTargets(platform.entries.map(({ object }) => object));
-    const isFailing = (label: string): boolean => problems.some((line) => line.startsWith(`${label}:`));
-    const unhealthy = problems.filter((line) => !podless.some((label) => line.startsWith(`${label}:`)));
-    error = problemText({ rejections, unhealthy, missing, podless: options.allowsMissing ? [] : podless.filter(isFailing), nodeAdvice });
+  const onStart = (start: DrillStart): void => {
+    const { problems } = start;
+    const objects = platform.entries.map(({ object }) => object);
+    const { podless, unhealthy } = splitProblems(start, objects);
+    error = problemText({ rejections, unhealthy, missing, podless: options.allowsMissing ? [] : podless, nodeAdvice });
     if (pods.some((pod) => (problems.length > 0 ? isPodReady(pod) : !isPodTerminal(pod)))) return;
     throw error === undefined ? nothingToTest('the application has no running pod', input, selection.inert) : new InputError(error);
   };
@@ -174,7 +180,7 @@ async function drillOn(cluster: Cluster, input: Input, options: Options, show: S
   const { trials, workloads: measured } = resultsIn(drilled, own);
   const withDropped = (row: Row): Row => ({
     ...row,
-    warnings: [...row.warnings, ...(application.dropped.get(`${row.kind} ${row.name}`) ?? [])],
+    warnings: [...row.warnings, ...(application.dropped.get(rowKey(row)) ?? [])],
   });
   const workloads = [...measured.map(withDropped), ...uncreatedRows(selection, application)];
   const unmeasured = [...drilled.unmeasured.map(({ finding: _finding, isUnhealthy: _isUnhealthy, ...each }) => each), ...unvisited];

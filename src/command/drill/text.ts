@@ -1,6 +1,7 @@
 /** Prints a report for a person, in 100 columns. Pure. */
 import { formatQuantity, quantityFromUnits } from '#apimachinery';
 import type { DrillResult } from '#lab';
+import { rowKey, unmeasuredLine } from '#lab/drill';
 import { titleOf, verdictOf, worstResults, type Concern, type Report, type Row, type Trial } from './report.ts';
 
 const WIDTH = 100;
@@ -65,7 +66,7 @@ function lastLine({ concerns, trials, inertObjects, ignored, workloads, notes, w
 /** Returns a line for each workload and Ingress, with its warnings below it. */
 function tableOf({ workloads, trials }: Report): string[] {
   const ofWorkloads = workloads.map((row) => ({
-    subject: `${row.kind} ${row.name}`,
+    subject: rowKey(row),
     result: verdictOf(row),
     title: row.trial && row.cause !== null ? titleOf(row.trial) : '',
     remarks: [...(row.cause === null ? [row.summary] : []), ...row.warnings],
@@ -135,23 +136,14 @@ export function formatReport(report: Report): string {
     tableOf(report),
     ...causesOf(workloads),
     ...blockedOf(trials, workloads),
-    section(
-      'Not measured',
-      unmeasured.map(({ kind, name, reason }) => `${kind} ${name}: ${reason}`),
-    ),
+    section('Not measured', unmeasured.map(unmeasuredLine)),
     section(
       'Notes',
       report.notes.map(({ kind, name, text }) => `${kind} ${name}: ${text}`),
     ),
-    section(
-      'Missing from the manifests, and supplied',
-      report.supplied.map(({ kind, name }) => `${kind} ${name}`),
-    ),
+    section('Missing from the manifests, and supplied', report.supplied.map(rowKey)),
     section('Ignored', report.ignored),
-    section(
-      'Objects that nothing acts on',
-      byReason(inertObjects, ({ kind, name }) => `${kind} ${name}`),
-    ),
+    section('Objects that nothing acts on', byReason(inertObjects, rowKey)),
     section(
       'Skipped files',
       byReason(skippedFiles, ({ path }) => path),

@@ -29,6 +29,7 @@ const compressed = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt', '.y
 const hashed = /[\\/](page|workers|assets)[\\/].*-[\w-]{8}\.\w+$/;
 
 async function fileFor(folder, basePath, url, whenWritten) {
+  if (!URL.canParse(url, 'http://lab.invalid')) return undefined;
   const path = decodeURIComponent(new URL(url, 'http://lab.invalid').pathname);
   if (!path.startsWith(basePath)) return undefined;
   const inside = path.slice(basePath.length);

@@ -1,7 +1,8 @@
 /** Parses kube-apiserver's command line into settings, and reads the certificates, keys and configuration files that its flags name. */
 import { configuredRelease, flagzText, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning, frontProxyRules } from '#client';
+import { explaining, readCaBundle, readFlagFile, readKeyPair, readPrivateKey } from '#client';
 import { releaseOf, type Release } from '#releases';
-import { PemError, type Certificate, type Identity, type PrivateKey, type Process } from '#host';
+import { keyPairOf, type Certificate, type Identity, type PrivateKey, type Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import type { AuditPolicy } from './audit/policy.ts';
@@ -11,7 +12,7 @@ import type { EncryptedKinds } from './encryption/configuration.ts';
 import { defaultConfig, type ApiServerConfig, type StaticToken } from './config.ts';
 import { API_SERVER_FLAGS } from './flag-types.ts';
 import { reloadableFile, type ReloadableFile } from './reloadable-file.ts';
-import { keyPairOf, selfSignedFiles, type ServingFiles } from './serving-certificate.ts';
+import { selfSignedFiles, type ServingFiles } from './serving-certificate.ts';
 import type { Auditor } from './audit/auditor.ts';
 
 const loadOptions = () => import('./lazy-options.ts');
@@ -63,11 +64,7 @@ class FileReader {
   }
 
   read(path: string): string {
-    try {
-      return this.process.files.readText(path);
-    } catch (error) {
-      throw new Error(`open ${path}: ${errorMessage(error)}`, { cause: error });
-    }
+    return readFlagFile(this.process.files, path);
   }
 
   certificates(flag: string): readonly Certificate[] {
@@ -75,10 +72,14 @@ class FileReader {
     return pem ? this.process.crypto.certificatesFromPem(pem) : [];
   }
 
+  /** Unlike `certificates`, it refuses a file without any. */
+  bundle(flag: string, purpose: string): readonly Certificate[] {
+    const path = this.flags.get(flag);
+    return path ? readCaBundle(this.process, purpose, path) : [];
+  }
+
   identity(certificateFlag: string, keyFlag: string): Identity | undefined {
-    const chain = this.certificates(certificateFlag);
-    if (chain.length === 0) return undefined;
-    return { chain, key: this.process.crypto.keyFromPem(this.text(keyFlag)) };
+    return this.flags.get(certificateFlag) ? keyPairOf(this.process.crypto, this.text(certificateFlag), this.text(keyFlag)) : undefined;
   }
 }
 
@@ -99,16 +100,9 @@ function verificationKeys({ crypto }: Process, flags: Flags, files: FileReader):
   });
 }
 
-function signingKey({ crypto }: Process, flags: Flags, files: FileReader): PrivateKey | undefined {
+function signingKey(process: Process, flags: Flags): PrivateKey | undefined {
   const path = flags.get('service-account-signing-key-file');
-  try {
-    return path ? crypto.keyFromPem(files.read(path)) : undefined;
-  } catch (error) {
-    const invalid = `error reading private key file ${path}: data does not contain a valid RSA or ECDSA private key`;
-    throw new Error(`failed to parse service-account-issuer-key-file: ${error instanceof PemError ? invalid : errorMessage(error)}`, {
-      cause: error,
-    });
-  }
+  return path ? explaining('failed to parse service-account-issuer-key-file', () => readPrivateKey(process, path)) : undefined;
 }
 
 function missingFlagErrors(flags: Flags): string[] {
@@ -166,10 +160,10 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
     issuers,
     jwksUri: flags.get('service-account-jwks-uri'),
     audiences: listOr(flags.list('api-audiences'), issuers.slice(0, 1)),
-    signingKey: signingKey(process, flags, files),
+    signingKey: signingKey(process, flags),
     verificationKeys: verificationKeys(process, flags, files),
-    clientCas: files.certificates('client-ca-file'),
-    requestHeaderCas: files.certificates('requestheader-client-ca-file'),
+    clientCas: files.bundle('client-ca-file', 'client-ca-bundle'),
+    requestHeaderCas: files.bundle('requestheader-client-ca-file', 'request-header'),
     frontProxy: frontProxyRules(flags, { hasDefaults: false }),
     authorizationModes,
     enabledAdmission: flags.list('enable-admission-plugins'),
@@ -230,6 +224,17 @@ async function readEncryption({ files, random, load }: Process, flags: Flags): P
   }
 }
 
+/** The real server reads its files for etcd only when it connects, so it fails as if etcd were unreachable. */
+export class EtcdCredentialsError extends Error {}
+
+function etcdCredentials(files: FileReader): Omit<ServerSettings['etcd'], 'endpoints'> {
+  try {
+    return { identity: files.identity('etcd-certfile', 'etcd-keyfile'), rootCas: files.certificates('etcd-cafile') };
+  } catch (cause) {
+    throw new EtcdCredentialsError(errorMessage(cause), { cause });
+  }
+}
+
 /** Parses the command line into settings. Throws an Error with the message that the real kube-apiserver exits with. */
 export async function readSettings(process: Process, log: (message: string) => void): Promise<ServerSettings> {
   const flags = parseComponentFlags('kube-apiserver', releaseOf(process), process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
@@ -266,14 +271,14 @@ export async function readSettings(process: Process, log: (message: string) => v
   const servingFiles = given.key ? given : selfSignedFiles(process, flags.get('cert-dir') || '/var/run/kubernetes', config, log);
   return {
     config,
-    serving: keyPairOf(process.crypto, files.read(servingFiles.certificate), files.read(servingFiles.key)),
+    serving: readKeyPair(process, 'serving-cert', servingFiles.certificate, servingFiles.key),
     servingFiles,
     authorityFiles: { clientCas: flags.get('client-ca-file'), requestHeaderCas: flags.get('requestheader-client-ca-file') },
     bindAddress: flags.get('bind-address'),
     audit: await readAudit(process, flags),
     encryption: await readEncryption(process, flags),
     reloadsEncryption,
-    etcd: { endpoints, identity: files.identity('etcd-certfile', 'etcd-keyfile'), rootCas: files.certificates('etcd-cafile') },
+    etcd: { endpoints, ...etcdCredentials(files) },
     frontProxy: files.identity('proxy-client-cert-file', 'proxy-client-key-file'),
     kubelet: {
       identity: files.identity('kubelet-client-certificate', 'kubelet-client-key'),

@@ -1,5 +1,5 @@
 /** Starts and stops kube-apiserver: it reads its flags, connects to etcd, and serves HTTPS until it gets SIGTERM. */
-import { withRelativePaths } from '#client';
+import { listenFailureText, withRelativePaths } from '#client';
 import { createEtcdClient } from '#etcd/client';
 import { isEtcdError } from '#etcd/errors';
 import {
@@ -18,7 +18,7 @@ import { admissionFor, unimplementedAdmissionPlugins } from './admission/index.t
 import { followClientAuthorities } from './authentication/client-authorities.ts';
 import { startCompaction } from './compaction.ts';
 import type { ApiServerConfig } from './config.ts';
-import { readSettings, type ServerSettings } from './flags.ts';
+import { EtcdCredentialsError, readSettings, type ServerSettings } from './flags.ts';
 import { withEncryption } from './encryption/encrypted-etcd.ts';
 import { pollEncryption } from './encryption/reload.ts';
 import { createKubeletConnector, probeComponent } from './kubelet-connector.ts';
@@ -27,7 +27,7 @@ import { createApiServer, type ApiServer } from './server.ts';
 import { followServingCertificate } from './serving-certificate.ts';
 import { etcdConnection } from './store/etcd-connection.ts';
 import { endpointUrls, reachEtcd, withDialBackOff } from './store/etcd-dial.ts';
-import { withRestoreDetection } from './store/restore-detection.ts';
+import { startConsistencyCheck } from './watch-cache/consistency-check.ts';
 
 /** How long the server keeps listening after it has left the `kubernetes` Service, so that clients can see the EndpointSlice change. */
 const SHUTDOWN_GRACE_MS = 1_000;
@@ -76,7 +76,6 @@ function makeServer(
   settings: ServerSettings,
   log: Log,
   onReadiness: (isReady: boolean) => void,
-  onFatal: (reason: string) => void,
 ): { server: ApiServer; stop: () => void } {
   const { clock, random, crypto, network } = process;
   const { identity, rootCas } = settings.etcd;
@@ -91,16 +90,15 @@ function makeServer(
     ...(identity && { identity }),
     ...(rootCas.length && { rootCas }),
   });
-  const encrypted = withEncryption(etcdConnection(client), () => settings.encryption?.value ?? []);
-  const etcd = withRestoreDetection(encrypted, (seen, now) =>
-    onFatal(
-      `etcd is at revision ${now} and was at ${seen}: its data were restored from a snapshot, and the watch caches are of another past`,
-    ),
+  const etcd = withEncryption(
+    etcdConnection(client),
+    () => settings.encryption?.value ?? [],
+    (reason) => server.core.failures.write('error', `"failed to decrypt data" err=${JSON.stringify(reason)}`, 'transformer.go:163'),
   );
   const kubelets = createKubeletConnector(process, settings.kubelet.identity, settings.kubelet.rootCas);
   const { telemetry } = process;
   const { audit } = settings;
-  const server = createApiServer({
+  const server: ApiServer = createApiServer({
     config: settings.config,
     etcd,
     clock,
@@ -125,10 +123,12 @@ function makeServer(
   reportConnections(process, settings);
   if (settings.encryption && settings.reloadsEncryption) pollEncryption(server.core, settings.encryption);
   const stopCompaction = startCompaction(etcd, clock, (message) => log('info', message));
+  const stopConsistencyCheck = startConsistencyCheck(server.core);
   return {
     server,
     stop: () => {
       stopCompaction();
+      stopConsistencyCheck();
       client.close();
     },
   };
@@ -162,12 +162,14 @@ const findLostQuorum = ({ core }: ApiServer): Promise<string | undefined> =>
     (error: unknown) => (isEtcdError(error, 'timeout') ? errorMessage(error) : undefined),
   );
 
+function failWithoutStorage(log: Log, reason: string): number {
+  log('fatal', `Error creating leases: error creating storage factory: ${reason}`, 'instance.go:226');
+  return FATAL_EXIT_CODE;
+}
+
 const logFailure = (log: Log, reason: string): void => log('error', `"command failed" err=${JSON.stringify(reason)}`, 'run.go:72');
 
-/**
- * The kube-apiserver program. It exits with 0 after SIGTERM, with 1 for bad flags or files, and with 255 if it can't bootstrap in etcd or
- * etcd's revision goes backward.
- */
+/** The kube-apiserver program. It exits with 0 after SIGTERM, with 1 for bad flags or files, and with 255 if it can't bootstrap in etcd. */
 export const kubeApiserver: Program = async (started) => {
   const process = { ...withRelativePaths(started), network: resolvingNetwork(started) };
   const log = logger(process);
@@ -176,6 +178,7 @@ export const kubeApiserver: Program = async (started) => {
     settings = await readSettings(process, (message) => log('info', message, 'serving.go:380'));
   } catch (error) {
     const why = errorMessage(error);
+    if (error instanceof EtcdCredentialsError) return failWithoutStorage(log, why);
     // Flag errors are printed plainly, because the real server hasn't set up logging yet.
     if (error instanceof FlagError) await process.stderr.write(`Error: ${why}\n`);
     else logFailure(log, why);
@@ -185,8 +188,7 @@ export const kubeApiserver: Program = async (started) => {
     return await serve(process, settings, log);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    const place = `${settings.bindAddress ?? '0.0.0.0'}:${settings.config.securePort}`;
-    logFailure(log, `failed to create listener: failed to listen on ${place}: listen tcp ${place}: ${error.message}`);
+    logFailure(log, listenFailureText(settings.bindAddress, settings.config.securePort, error));
     return 1;
   }
 };
@@ -211,11 +213,9 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
   // A server that was already listening when the lab's snapshot was taken doesn't wait for etcd, because a running server survives an etcd
   // outage.
   const isResumed = process.checkpoint.keep('listening', (): boolean => isListening || isResumed) ?? false;
-  if (!isResumed && !(await reachEtcd(network, clock, settings.etcd, (message) => log('warning', message, 'logging.go:55')))) {
-    log('fatal', 'Error creating leases: error creating storage factory: context deadline exceeded', 'instance.go:226');
-    return FATAL_EXIT_CODE;
-  }
-  const { server, stop } = makeServer(process, settings, log, reportReadiness, fail);
+  if (!isResumed && !(await reachEtcd(network, clock, settings.etcd, (message) => log('warning', message, 'logging.go:55'))))
+    return failWithoutStorage(log, 'context deadline exceeded');
+  const { server, stop } = makeServer(process, settings, log, reportReadiness);
   const allocatorProblem = isResumed || config.release.has('listensWithoutQuorum') ? undefined : await findLostQuorum(server);
   if (allocatorProblem) {
     logFailure(log, `cannot create cluster IP allocator: ${allocatorProblem}`);

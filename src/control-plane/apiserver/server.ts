@@ -298,9 +298,8 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     load: () => flowControl.load(),
     async start() {
       bootstrap = startBootstrap(core);
-      const informers = core.caches.startAll().then(() => core.health.hookDone('generic-apiserver-start-informers'));
       // Wait for both together, so that a failed hook ends the server even while its caches still wait for etcd.
-      await Promise.all([bootstrap.ready, informers]);
+      await Promise.all([bootstrap.ready, core.caches.startAll()]);
     },
     async stop() {
       core.health.shutDown();

@@ -1,5 +1,5 @@
 /** Reloads the serving certificate when its files change, without a restart (apiserver's dynamiccertificates). */
-import type { Crypto, Identity, Process } from '#host';
+import { keyPairOf, type Identity, type Process } from '#host';
 import { errorMessage, ipv4Range, numberToIpv4 } from '#stdlib';
 import type { ApiServerConfig } from './config.ts';
 
@@ -10,15 +10,6 @@ const YEAR_MS = 365 * 24 * HOUR_MS;
 export interface ServingFiles {
   readonly certificate: string;
   readonly key: string;
-}
-
-/** Parses a certificate and its key from PEM. Throws an Error with Go's message if they're invalid or don't match. */
-export function keyPairOf(crypto: Crypto, certificatePem: string, keyPem: string): Identity {
-  const chain = crypto.certificatesFromPem(certificatePem);
-  if (!chain[0]) throw new Error('tls: failed to find any PEM data in certificate input');
-  const key = crypto.keyFromPem(keyPem);
-  if (chain[0].publicKey.join() !== key.publicKey.join()) throw new Error('tls: private key does not match public key');
-  return { chain, key };
 }
 
 /** Returns a getter for the newest usable certificate and key. If the files are missing or don't match, the previous pair stays in use. */

@@ -8,10 +8,10 @@ import {
   classOf,
   PROVISIONED_BY,
   provisionedVolume,
-  PROVISIONER_ANNOTATIONS,
   SELECTED_NODE,
   defineController,
   resources,
+  STORAGE_PROVISIONER,
   watchObjects,
 } from '#client';
 import { mistakeWarning } from '#releases';
@@ -60,7 +60,7 @@ export const localPathProvisioner: ManagerController = defineController({
       const claim = claims.lister.get(key);
       const node = claim?.metadata.annotations?.[SELECTED_NODE];
       if (!claim || claim.metadata.deletionTimestamp || claim.spec?.volumeName) return;
-      if (!isOurs(claim.metadata.annotations?.[PROVISIONER_ANNOTATIONS[1]])) return;
+      if (!isOurs(claim.metadata.annotations?.[STORAGE_PROVISIONER])) return;
       const storageClass = classes.lister.get(classOf(claim));
       if (!storageClass) return;
       const prefix = `failed to provision volume with StorageClass "${classOf(claim)}": `;

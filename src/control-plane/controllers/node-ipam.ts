@@ -39,6 +39,10 @@ export const nodeIpamController: ManagerController = defineController({
     const nodes = informers.informer(resources.nodes);
     const cluster = settings.clusterCidr || '0.0.0.0/0';
     if (!isIpv4Cidr(cluster)) throw new Error(`invalid CIDR address: ${cluster}`);
+    if (settings.allocateNodeCidrs && ipv4Range(cluster).size < 2 ** (32 - settings.nodeCidrMaskSize))
+      throw new Error(
+        'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family',
+      );
     /** CIDRs that are assigned but not yet in the cache, by node name. */
     const reserved = new Map<string, string>();
     /** The latest allocation. It isn't in the API, so a restarted or newly elected manager begins at the start of the range again. */

@@ -6,14 +6,15 @@ import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type S
 import { isConflict, isNotFound, objectKey } from '#apimachinery';
 import type { ManagerController } from './manager/settings.ts';
 import {
+  BETA_STORAGE_PROVISIONER,
   BIND_COMPLETED,
   boundStatus,
   claimWithVolume,
   classOf,
   isReservedFor,
-  PROVISIONER_ANNOTATIONS,
   reservedVolume,
   SELECTED_NODE,
+  STORAGE_PROVISIONER,
   volumeFor,
   volumeMismatch,
   wasBound,
@@ -192,8 +193,8 @@ export const persistentVolumeBinder: ManagerController = defineController({
       const { provisioner } = storageClass;
       if (provisioner === 'kubernetes.io/no-provisioner')
         return events.event(claim, 'Warning', 'ProvisioningFailed', `no volume plugin matched name: ${provisioner}`);
-      if (claim.metadata.annotations?.[PROVISIONER_ANNOTATIONS[1]] !== provisioner) {
-        const annotations = Object.fromEntries(PROVISIONER_ANNOTATIONS.map((annotation) => [annotation, provisioner]));
+      if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner) {
+        const annotations = { [BETA_STORAGE_PROVISIONER]: provisioner, [STORAGE_PROVISIONER]: provisioner };
         const changed = { ...claim, metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...annotations } } };
         await ignoreStaleWrite(client.update(resources.persistentvolumeclaims, changed));
       }

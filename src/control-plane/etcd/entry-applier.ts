@@ -12,6 +12,8 @@ import { decodeState, encodeState, encodeStateInChunks } from './state-image.ts'
 import { StateMachine } from './state-machine.ts';
 
 export interface ApplyListener {
+  /** Called before a request is applied. */
+  requestCommitted?(request: LogRequest): void;
   /** Called after a request is applied. `events` are the changes of its revision, if it made any. */
   requestApplied(
     request: LogRequest,
@@ -66,6 +68,7 @@ export class EntryApplier {
 
   #applyRequest(entry: Entry): void {
     const request = decodeRequest(entry.data);
+    this.#listener.requestCommitted?.(request);
     const outcome = this.state.apply(request, this.#headerAt);
     this.#listener.requestApplied(request, outcome, outcome.events);
   }

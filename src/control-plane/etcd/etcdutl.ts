@@ -161,6 +161,8 @@ async function run(process: Process, printerOf: PrinterOf): Promise<number> {
     await process.stdout.write(`etcdutl version: ${version}\nAPI version: ${minor}\n`);
     return 0;
   }
+  if (name === 'snapshot restore' && !flags.given('data-dir') && !release.has('etcdutlDefaultDataDir'))
+    throw new UsageError('required flag(s) "data-dir" not set', 1);
   const [path] = flags.args;
   if (path === undefined || flags.args.length > 1) throw new UsageError(`${name} requires exactly one argument`);
   if (name === 'snapshot restore') return restore(process, flags, path);

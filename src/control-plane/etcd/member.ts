@@ -17,6 +17,7 @@ import type { MemberMetrics } from './metrics.ts';
 import type { Transport } from './peer-transport.ts';
 import { syncPeers } from './peers.ts';
 import { PendingRequests } from './pending-requests.ts';
+import { Quota } from './quota.ts';
 import type { RaftLoop } from './raft-loop.ts';
 import { changeLogOf, type ChangeContext, type NewRequest } from './requests.ts';
 import { heartbeatWarning } from './slow-work.ts';
@@ -51,6 +52,7 @@ export class EtcdMember implements MemberCore {
   readonly leadership: Leadership;
   readonly tokens: SimpleTokens;
   readonly elections: ElectionTracing = new ElectionTracing(this);
+  readonly quota: Quota = new Quota(this);
   /** Resolves with the exit code: 0 if the member was stopped or removed, and 1 if it can't continue. */
   readonly ended: Promise<number>;
   raft!: Raft;
@@ -79,6 +81,10 @@ export class EtcdMember implements MemberCore {
     this.#warnOfHeartbeat = heartbeatWarning(this);
     this.tokens = new SimpleTokens(clock);
     this.applier = new EntryApplier((revision) => this.headerAt(revision), {
+      requestCommitted: (request) => {
+        // The entries that a start replays were checked when they were first applied.
+        if (this.hasStarted) this.quota.checkCommitted(request);
+      },
       requestApplied: (request, outcome, events) => this.#requestApplied(request, outcome, events),
       changeApplied: (change, error) => this.#changeApplied(change, error),
       stateReplaced: () => this.#stateReplaced(),
@@ -114,8 +120,9 @@ export class EtcdMember implements MemberCore {
     return this.#lifecycle.hasEnded;
   }
 
+  /** A response has the term of the last applied entry, so a cut-off candidate's rising term doesn't show. */
   headerAt(revision: number): etcd.ResponseHeader {
-    return { clusterId: this.settings.clusterId, memberId: this.settings.memberId, revision, raftTerm: this.raft.term };
+    return { clusterId: this.settings.clusterId, memberId: this.settings.memberId, revision, raftTerm: this.applier.appliedTerm };
   }
   /** Returns a response header at the current revision. */
   header(): etcd.ResponseHeader {

@@ -119,10 +119,19 @@ function createConnectionQueue(): { accept(connection: Connection): void; open(s
   };
 }
 
+/** etcd reads these files only when it begins to serve, so their errors have another message than the peer port's. */
+function loadClientTls(process: Process, config: EtcdConfig): Tls {
+  try {
+    return loadTls(process, config, 'client');
+  } catch (error) {
+    throw new StartError('fatal', 'listener failed', { error: errorMessage(error) });
+  }
+}
+
 async function run(process: Process, config: EtcdConfig): Promise<number> {
   const { telemetry } = process;
   const peerTls = loadTls(process, config, 'peer');
-  const clientTls = loadTls(process, config, 'client');
+  const clientTls = loadClientTls(process, config);
   for (const { address, port, isTls } of config.listenPeerUrls.map(urlTarget))
     if (isTls && !peerTls.identity) throw new Error(`cannot listen on TLS for ${address}:${port}: KeyFile and CertFile are not presented`);
   const dialOptions: DialOptions = peerTls.isSelfSigned

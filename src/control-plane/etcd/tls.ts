@@ -2,7 +2,7 @@
  * Loads the certificates for etcd's client and peer ports. With `--auto-tls`, etcd creates self-signed ones and keeps them in the data
  * directory.
  */
-import { createRateLimit, FileError, type Certificate, type Identity, type ListenOptions, type Process } from '#host';
+import { createRateLimit, FileError, keyPairOf, type Certificate, type Identity, type ListenOptions, type Process } from '#host';
 import { isDottedQuad } from '#stdlib';
 import type { EtcdConfig } from './config.ts';
 import { absolutePath } from './data-directory.ts';
@@ -57,10 +57,9 @@ export function loadTls(process: Process, config: EtcdConfig, side: 'client' | '
   const isSelfSigned = given.isAuto && given.certFile === '';
   if (given.isAuto && !isSelfSigned) telemetry.log('warning', `ignoring ${side} auto TLS since certs given`);
   const { certFile, keyFile } = isSelfSigned ? selfSign(process, config, side) : given;
-  const certificatesIn = (path: string): Certificate[] => crypto.certificatesFromPem(readNamedFile(process, path));
   return {
-    identity: certFile === '' ? undefined : { chain: certificatesIn(certFile), key: crypto.keyFromPem(readNamedFile(process, keyFile)) },
-    trustedCas: given.trustedCaFile === '' ? undefined : certificatesIn(given.trustedCaFile),
+    identity: certFile === '' ? undefined : keyPairOf(crypto, readNamedFile(process, certFile), readNamedFile(process, keyFile)),
+    trustedCas: given.trustedCaFile === '' ? undefined : crypto.certificatesFromPem(readNamedFile(process, given.trustedCaFile)),
     isSelfSigned,
   };
 }

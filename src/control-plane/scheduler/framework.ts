@@ -1,6 +1,7 @@
 /** The scheduling framework (KEP-624): the extension points that plugins implement, and their statuses. Names follow kube-scheduler. */
 import type { Lister, RestClient } from '#client';
-import type { Namespace, Pod, PodDisruptionBudget, ReplicaSet, Service } from '#api';
+import type { Namespace, Pod, PodDisruptionBudget, Service } from '#api';
+import type { LabelSelector } from '#apimachinery';
 import type { Availability, Release } from '#releases';
 import type { ClusterEvent } from './cluster-event.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -87,7 +88,8 @@ export interface Handle {
   readonly wallMs: () => number;
   readonly nodes: () => readonly NodeInfo[];
   readonly services: Lister<Service>;
-  readonly replicasets: Lister<ReplicaSet>;
+  /** The selector of the pod's ReplicaSet, StatefulSet or ReplicationController. */
+  readonly ownerSelectorOf: (pod: Pod) => LabelSelector | undefined;
   readonly namespaces: Lister<Namespace>;
   readonly budgets: Lister<PodDisruptionBudget>;
   readonly storage: Storage;

@@ -17,7 +17,7 @@ import { releaseOf, type Release } from '#releases';
 import { readYamlStrict } from '#stdlib/yaml';
 import { readConfiguration, type Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
-import { startScheduler } from './scheduler.ts';
+import { awaitFirstLists, startScheduler } from './scheduler.ts';
 
 export type * from './framework.ts';
 
@@ -66,6 +66,11 @@ export const kubeScheduler: Program = async (started) => {
     port: 10259,
     releasesLease: true,
     defaultRate: { qps: 50, burst: 100 },
+    preparation: {
+      check: 'sched-handler-sync',
+      run: ({ client, telemetry, signal }) =>
+        awaitFirstLists({ client, telemetry, clock: process.clock, random: process.random.fork('first-lists') }, signal),
+    },
     lead: async ({ release, client, clientFor, telemetry, signal }) => {
       await startScheduler(
         {

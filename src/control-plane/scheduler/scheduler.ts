@@ -1,13 +1,23 @@
 /** Connects the informers to the cache and the queue, and runs the scheduling loop (kube-scheduler's eventhandlers.go and Run). */
 import type { Node, Pod } from '#api';
-import { deepEqual, objectKey } from '#apimachinery';
-import { informerFactory, podKnownTo, resources, seriesEventRecorder, type InformerFactory, type RestClient } from '#client';
+import { deepEqual, objectKey, type KubeObject } from '#apimachinery';
+import {
+  informerFactory,
+  podKnownTo,
+  resources,
+  runReflector,
+  seriesEventRecorder,
+  signalTree,
+  type InformerFactory,
+  type RestClient,
+} from '#client';
 import type { Clock, Random, Telemetry, Checkpoint } from '#host';
 import type { Release } from '#releases';
 import { isPodTerminal } from '#rules';
 import { schedulerCache, type SchedulerCache } from './cache.ts';
 import type { ProfileConfiguration } from './configuration.ts';
 import { createNominator, type Nominator } from './nominator.ts';
+import { ownerSelectorOf, ownersOf } from './owners.ts';
 import { plugins } from './plugins/index.ts';
 import { createProfile, type Profile } from './profile.ts';
 import { schedulingQueue, type SchedulingQueue } from './queue.ts';
@@ -139,6 +149,37 @@ function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
   };
 }
 
+/** Like the election's retry period, so that the scheduler is back soon after the API server. */
+const FIRST_LIST_BACK_OFF_MS = 2_000;
+const WATCHED = [
+  'pods',
+  'nodes',
+  'namespaces',
+  'services',
+  'replicasets',
+  'poddisruptionbudgets',
+  'persistentvolumeclaims',
+  'persistentvolumes',
+  'storageclasses',
+] as const;
+
+/**
+ * Resolves once everything that the scheduler always watches could be listed, or when the signal aborts. The real one fills its caches before the
+ * election, so a scheduler that can't read the cluster never takes the Lease. Here a standby keeps no caches, which saves CPU time.
+ */
+export async function awaitFirstLists(
+  options: Pick<SchedulerOptions, 'client' | 'clock' | 'random' | 'telemetry'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const signals = signalTree(signal);
+  for (const name of WATCHED) {
+    const list = signals.fork();
+    const target = { replace: () => list.abort(), changed: () => undefined };
+    await runReflector<KubeObject>({ ...options, resource: resources[name], maxBackOffMs: FIRST_LIST_BACK_OFF_MS }, target, list.signal);
+    list.release();
+  }
+}
+
 /** Starts scheduling until the signal aborts. Resolves when informers have synced and the loop runs. */
 export async function startScheduler(options: SchedulerOptions, signal: AbortSignal): Promise<void> {
   const { release, client, clock, random, telemetry, profiles = [{ schedulerName: 'default-scheduler', plugins }] } = options;
@@ -164,6 +205,9 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
     onDepth: (name, count) => depth.set(count, name),
   });
   const storage = storageOf(informers, clock, (event) => queue.handleEvent(event));
+  const services = informers.informer(resources.services).lister;
+  // Most pods belong to a ReplicaSet, so that watch doesn't wait for its first pod.
+  informers.informer(resources.replicasets);
   for (const { schedulerName, plugins: registry } of profiles) {
     const events = seriesEventRecorder({
       client: options.eventClient ?? client,
@@ -177,8 +221,8 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
       release,
       client,
       nodes: () => cache.nodes(),
-      services: informers.informer(resources.services).lister,
-      replicasets: informers.informer(resources.replicasets).lister,
+      services,
+      ownerSelectorOf: (pod) => ownerSelectorOf(informers, pod),
       namespaces: informers.informer(resources.namespaces).lister,
       budgets: informers.informer(resources.poddisruptionbudgets).lister,
       nominated: (nodeName) => nominator.podsFor(nodeName),
@@ -196,7 +240,10 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
   signal.addEventListener('abort', () => queue.close(), { once: true });
   await informers.synced();
   void (async () => {
-    for (let queued = await queue.pop(); queued && !signal.aborted; queued = await queue.pop())
+    for (let queued = await queue.pop(); queued && !signal.aborted; queued = await queue.pop()) {
+      const owners = ownersOf(informers, queued.pod);
+      if (owners && !owners.hasSynced) await owners.synced();
       await scheduleOne(stateOf(queued.pod), queued);
+    }
   })();
 }

@@ -2,24 +2,14 @@
  * The `<tabernetes-lab>` element. It creates the lab's iframe from its attributes, resizes it, and dispatches its events as DOM events. It
  * runs under the host page's Content Security Policy, so it writes no HTML strings, style elements or globals.
  */
+import { attributeSpellings, CLUSTER_ATTRIBUTES, LAB_ATTRIBUTES, PARAMETER_ATTRIBUTES } from '#course';
+import { FIGURE_HEIGHT_PX } from './figures.ts';
 import { frameNameFor } from './frame-name.ts';
 import { isEnvelope, PROTOCOL, type FrameEvents } from './protocol.ts';
 import { runParameter } from './run-attribute.ts';
 import { siteTheme, watchSiteTheme } from './site-theme.ts';
 
 const TAG = 'tabernetes-lab';
-/**
- * The attributes that describe the cluster. An element with none of them inherits them from another element with the same `cluster` name.
- */
-const CLUSTER_ATTRIBUTES: readonly string[] = [
-  ...['kubernetesVersion', 'topology', 'controlPlanes', 'workers', 'etcdMembers', 'hosts'],
-  ...['addons', 'proxyMode', 'cloudProvider', 'profile', 'zones', 'seed', 'ephemeral'],
-];
-/** Attributes that become URL parameters of the lab. For example, `control-planes` becomes `controlPlanes`. */
-const PARAMETERS: readonly string[] = [
-  ...['lesson', 'step', 'task', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
-  ...['cluster', 'resume', ...CLUSTER_ATTRIBUTES],
-];
 /**
  * The `cluster` value that selects the default cluster, which is also shown in the terminal panel (the dock) that `live.js` adds to a page.
  */
@@ -29,10 +19,8 @@ const LIVE_ATTRIBUTES: Readonly<Record<string, string>> = { lang: 'setLang', les
 const FIRST_HEIGHT_PX = 560;
 const HEIGHT_MAX_PX = 4000;
 
-const spellings = (name: string): string[] => [name.replace(/[A-Z]/, '-$&').toLowerCase(), name.toLowerCase()];
-
 const valueOf = (element: Element, name: string): string | undefined =>
-  spellings(name).flatMap((each) => element.getAttribute(each) ?? [])[0];
+  attributeSpellings(name).flatMap((each) => element.getAttribute(each) ?? [])[0];
 
 interface OpenCall {
   readonly message: object;
@@ -42,7 +30,7 @@ interface OpenCall {
 
 /** The element's base class. A subclass supplies the lab's default URL. */
 export abstract class LabElement extends HTMLElement {
-  static readonly observedAttributes = ['src', 'height', 'title', ...PARAMETERS.flatMap(spellings)];
+  static readonly observedAttributes = LAB_ATTRIBUTES;
   protected abstract readonly defaultSource: string;
   readonly #root = this.attachShadow({ mode: 'open' });
   readonly #calls = new Map<unknown, OpenCall>();
@@ -50,7 +38,8 @@ export abstract class LabElement extends HTMLElement {
   /** The `postMessage` target origin, known once the frame has sent `hello`. */
   #targetOrigin: string | undefined;
   #cluster: string | null = null;
-  #heightPx = FIRST_HEIGHT_PX;
+  /** The height that the frame has asked for. */
+  #heightPx: number | undefined;
   #ids = 0;
   #isInPage = false;
   #hasRun = false;
@@ -58,15 +47,21 @@ export abstract class LabElement extends HTMLElement {
   #openedAttributesJson = '';
   #themeInSource: string | null = null;
   #theme = '';
+  #pageLanguage: string | undefined;
   #unwatchTheme: (() => void) | undefined;
 
   connectedCallback(): void {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(':host(:not([hidden])){display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}');
+    sheet.replaceSync(
+      ':host(:not([hidden])){display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden;break-inside:avoid}',
+    );
     this.#root.adoptedStyleSheets = [sheet];
     this.#isInPage = true;
     addEventListener('message', this.#onMessage);
-    this.#unwatchTheme = watchSiteTheme(this, () => this.#followTheme());
+    this.#unwatchTheme = watchSiteTheme(this, () => {
+      this.#followTheme();
+      this.#followLanguage();
+    });
     this.#open();
   }
 
@@ -99,6 +94,19 @@ export abstract class LabElement extends HTMLElement {
   #followTheme(): void {
     const theme = this.#wantedTheme();
     if (this.#targetOrigin && theme !== this.#theme) this.#send('setTheme', (this.#theme = theme));
+  }
+
+  /** A figure is part of the page's text, so it has the language of the text around it. */
+  #wantedPageLanguage(): string | undefined {
+    if (!this.hasAttribute('figure') || this.hasAttribute('lang')) return undefined;
+    return this.closest('[lang]')?.getAttribute('lang') || undefined;
+  }
+
+  #followLanguage(): void {
+    const language = this.#wantedPageLanguage();
+    if (!this.#targetOrigin || !language || language === this.#pageLanguage) return;
+    this.#pageLanguage = language;
+    this.#send('setLang', language);
   }
 
   /** Returns all lab elements with the same `cluster` attribute as this one, in document order. */
@@ -144,15 +152,17 @@ export abstract class LabElement extends HTMLElement {
     query.set('compat', '0');
     const specElement = this.#findSpecElement();
     this.#themeInSource = query.get('theme');
-    for (const name of PARAMETERS) {
+    for (const name of PARAMETER_ATTRIBUTES) {
       const value = valueOf(CLUSTER_ATTRIBUTES.includes(name) ? specElement : this, name);
       if (value !== undefined) query.set(name, name === 'run' ? runParameter(value) : value);
     }
     query.set('theme', this.#wantedTheme());
+    this.#pageLanguage = this.#wantedPageLanguage();
+    if (this.#pageLanguage && !query.has('lang')) query.set('lang', this.#pageLanguage);
     const terminals = this.#group().filter((other) => other.matches(':not([panels]),[panels*=terminal]'));
     if (terminals.indexOf(this) > 0) query.set('shell', String(terminals.indexOf(this) + 1));
     // Give an element without a `cluster` name a cluster of its own. A lesson or task creates its own cluster, so it needs no stored one.
-    if (!query.has('cluster') && !query.has('ephemeral')) {
+    if (!query.has('cluster') && !query.has('ephemeral') && !query.has('figure')) {
       if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
       else query.set('cluster', this.#freeCluster());
     }
@@ -197,10 +207,11 @@ export abstract class LabElement extends HTMLElement {
   }
 
   /**
-   * Whether the iframe must go in the light DOM. Cross-origin frames that share a cluster can't find each other inside shadow roots. Any
-   * other frame stays in the shadow root, where scripts expect it.
+   * Whether the iframe must go in the light DOM. Cross-origin frames that share a cluster can't find each other inside shadow roots, and
+   * nor can figures. Any other frame stays in the shadow root, where scripts expect it.
    */
   #needsSlot({ src }: HTMLIFrameElement): boolean {
+    if (this.hasAttribute('figure')) return true;
     const group = this.#group();
     if (!group.includes(this) || new URL(src).origin === location.origin) return false;
     const plainFrame = document.querySelector(`iframe[src*="cluster=${CSS.escape(this.#cluster!)}"]:not([slot=lab])`);
@@ -211,7 +222,8 @@ export abstract class LabElement extends HTMLElement {
     if (!this.#frame) return;
     const fixedPx = Number(this.getAttribute('height')?.replace(/px$/, ''));
     this.#frame.title = this.title || 'Tabernetes';
-    this.#frame.style.height = `${fixedPx > 0 ? fixedPx : this.#heightPx}px`;
+    const wantedPx = this.hasAttribute('figure') ? FIGURE_HEIGHT_PX : (this.#heightPx ?? FIRST_HEIGHT_PX);
+    this.#frame.style.height = `${fixedPx > 0 ? fixedPx : wantedPx}px`;
   }
 
   #end(why: string): void {
@@ -255,6 +267,7 @@ export abstract class LabElement extends HTMLElement {
     // The frame starts with the theme in its URL. Send an update if the site's theme has changed since.
     this.#theme = new URL(this.#frame!.src).searchParams.get('theme')!;
     this.#followTheme();
+    this.#followLanguage();
     for (const { message } of waiting) this.#post(message);
   }
 

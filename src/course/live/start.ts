@@ -1,4 +1,7 @@
-/** Starts `live.js` in a course's page: it adds buttons to the code, and a dock with the lab at the first click. */
+/**
+ * `live.js` adds Run buttons to the code in a course's own pages, and a dock with the lab at the first click. It's a separate bundle, and this
+ * is its entry, so start reading here.
+ */
 import { watchSiteTheme } from '#embedding';
 import { trackControls } from './controls.ts';
 import { Dock } from './dock.ts';

@@ -1,31 +1,8 @@
-/** The English texts of `live.js`. `german.json` translates them, and so can a course, under keys such as `live.run`. */
+/** Chooses the language and the texts of `live.js`. */
+import { english } from '#texts/en/live.ts';
+import { LANGUAGES } from '#texts/languages.ts';
 
-export const LIVE_TEXTS = {
-  run: 'Run',
-  runAgain: 'Run again',
-  stop: 'Stop',
-  cancel: 'Cancel',
-  queued: 'Queued',
-  running: 'Running',
-  paused: 'Paused',
-  proceed: 'Continue',
-  done: 'Done',
-  failed: 'Failed',
-  failedAsExpected: 'Failed as expected',
-  stopped: 'Stopped',
-  fillIn: 'Fill in {0}',
-  openInEditor: 'Open in editor',
-  openInBrowser: "Open in the lab's browser",
-  goToLab: 'Go to the lab',
-  lab: 'Kubernetes lab',
-  loading: 'The lab is loading…',
-  notLoaded: "The lab didn't load from {0}. Check your connection, or open that URL to see why.",
-  refused: "The lab doesn't accept commands from this page: {0}",
-  retry: 'Retry',
-  close: 'Close',
-} as const;
-
-type TextKey = keyof typeof LIVE_TEXTS;
+type TextKey = keyof typeof english;
 
 /** A course's own translations and values. `tabernetes build` writes them into the last line of the built script. */
 export interface CourseTexts {
@@ -48,10 +25,10 @@ export function createTexts(course: CourseTexts, pageLanguage: () => string): Te
   function language(): string {
     const own = course.language ?? 'en';
     const page = primaryTag(pageLanguage());
-    return page !== primaryTag(own) && ['en', 'de'].includes(page) ? page : own;
+    return page !== primaryTag(own) && page in LANGUAGES ? page : own;
   }
   return {
     language,
-    get: (key, value = '') => (course.texts[primaryTag(language())]?.[key] ?? LIVE_TEXTS[key]).replaceAll('{0}', () => value),
+    get: (key, value = '') => (course.texts[primaryTag(language())]?.[key] ?? english[key]).replaceAll('{0}', () => value),
   };
 }

@@ -43,18 +43,18 @@ function explainHeld(claim: Claim, { metadata, spec: { nodeName, attacher } }: A
 }
 
 /**
- * Explains a FailedAttachVolume Event from the attachments as they are now. The controller records a Multi-Attach error only once, so the
- * Event's text may be out of date.
+ * Explains the wait from the attachments as they are now. The FailedAttachVolume Event doesn't suffice: a missing driver causes none for two
+ * minutes, and a Multi-Attach error is recorded only once, so its text may be out of date.
  */
 export function explainAttachment(pod: PodObject, events: readonly EventObject[], facts: Facts): string | undefined {
-  if (!latestEvent(events, /^FailedAttachVolume$/)) return undefined;
+  const hasFailed = latestEvent(events, /^FailedAttachVolume$/) !== undefined;
   const texts = failureTexts().disk;
   for (const claim of claimsOf(pod, facts)) {
     const all = facts
       .list<Attachment>('VolumeAttachment')
       ?.filter(({ spec }) => spec.source.persistentVolumeName === claim.spec.volumeName);
     const own = all?.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
-    if (!own && all?.[0]) return explainHeld(claim, all[0], facts);
+    if (hasFailed && !own && all?.[0]) return explainHeld(claim, all[0], facts);
     if (!own || own.status?.attached) continue;
     const error = own.status?.attachError?.message;
     return error

@@ -1,5 +1,6 @@
 /** Explains why a pod has no node. The scheduler's message says which rules apply, and the nodes and pods supply the facts. Pure. */
-import { hasSchedulerReason, isTolerated, schedulerVerdictOf, taintText, type SchedulerReason } from '#rules';
+import { CONTROL_PLANE_ROLE } from '#releases';
+import { hasSchedulerReason, isControlPlaneNode, isTolerated, schedulerVerdictOf, taintText, type SchedulerReason } from '#rules';
 import { failureTexts } from '#texts/en/failures.ts';
 import { isActive } from '../cluster-summary.ts';
 import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
@@ -9,7 +10,6 @@ import { explainZone } from './disk.ts';
 import { amountText, unrequestedOn, requestOf, unmetLabels, untoleratedTaint } from './node-fit.ts';
 import { diagnoseNode, isDownEverywhere } from './node.ts';
 
-const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } as const;
 
 /**
@@ -58,7 +58,7 @@ function obstaclesOf(rejection: Rejection): Obstacle[] {
   const { pod, nodes } = rejection;
   const selected = nodes.filter((node) => unmetLabels(pod, node).length === 0);
   // Leave out the tainted control plane nodes unless there are no others. Nearly every pod is kept off them, so that explains nothing.
-  const workers = selected.filter((node) => untoleratedTaint(pod, node)?.key !== CONTROL_PLANE);
+  const workers = selected.filter((node) => untoleratedTaint(pod, node)?.key !== CONTROL_PLANE_ROLE);
   const obstacles: Obstacle[] = [];
   for (const node of workers.length > 0 ? workers : selected) {
     const [type, detail] = obstacleOn(node, rejection);
@@ -87,8 +87,11 @@ function explainShortage(obstacle: Obstacle, rejection: Rejection): string {
   const { name } = rejection.pod.metadata;
   const { request, left, isEven } = shortageOf(obstacle, rejection);
   if (obstacle.nodes.length === 1) return texts.shortOnNode(name, request, namesOf(obstacle), left);
-  const isAllWorkers = rejection.nodes.every((node) => obstacle.nodes.includes(node) !== CONTROL_PLANE in (node.metadata.labels ?? {}));
-  return texts[isAllWorkers ? (isEven ? 'shortOnEach' : 'shortOnWorkers') : 'shortOnSuitable'](name, request, left);
+  const workers = rejection.nodes.filter((node) => !isControlPlaneNode(node));
+  const isEveryWorker = workers.every((node) => obstacle.nodes.includes(node));
+  const isOnlyWorkers = !obstacle.nodes.some(isControlPlaneNode);
+  if (!isEveryWorker || !isOnlyWorkers) return texts.shortOnSuitable(name, request, left);
+  return isEven ? texts.shortOnEach(name, request, left) : texts.shortOnWorkers(name, request, left);
 }
 
 function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined {

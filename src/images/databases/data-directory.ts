@@ -16,13 +16,28 @@ export interface Store<Data> {
   transact<Result>(work: (data: Data) => Result): Promise<Result>;
 }
 
-/** Opens the store in a directory. `initial` supplies the data if it's new. Throws DatabaseError. */
-export async function openStore<Data>(process: Process, given: string, name: string, initial: () => Data): Promise<Store<Data>> {
+/** Lists a directory. One that is missing or unreadable counts as empty, and writing the store then reports the problem. */
+function entriesOf({ files }: Process, directory: string): string[] {
+  try {
+    return files.list(directory);
+  } catch (error) {
+    if (error instanceof FileError) return [];
+    throw error;
+  }
+}
+
+/** Opens the store in a directory. If it's new, `initial` gets the names of the directory's other entries, and supplies the data. Throws DatabaseError. */
+export async function openStore<Data>(
+  process: Process,
+  given: string,
+  name: string,
+  initial: (entries: readonly string[]) => Data,
+): Promise<Store<Data>> {
   const { files } = process;
   const directory = resolvePath(process.cwd, given);
   const path = `${directory}/${name}.json`;
   const found = textOf(process, path);
-  let text = found || JSON.stringify(initial());
+  let text = found || JSON.stringify(initial(entriesOf(process, directory).filter((entry) => entry !== `${name}.json`)));
   let isKept = true;
   try {
     JSON.parse(text);

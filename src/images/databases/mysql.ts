@@ -45,13 +45,28 @@ function environmentError(process: Process, { publisher, facts }: Edition, isMar
   return missingVariable(process, facts);
 }
 
-/** Returns a server option from the flags or the files in /etc/mysql/conf.d. An option without a value counts as `ON`. */
-function optionOf(process: Process, name: string): string | undefined {
+/** Returns a server option's values, from the flags and then the files in /etc/mysql/conf.d. An option without a value counts as `ON`. */
+function optionsOf(process: Process, name: string): string[] {
   const directory = '/etc/mysql/conf.d';
   const names = process.files.stat(directory)?.kind === 'directory' ? process.files.list(directory) : [];
   const text = names.map((file) => textOf(process, `${directory}/${file}`)).join('\n');
-  const setting = [...text.matchAll(/^([\w-]+)(?: *= *(\S+))?/gm)].find(([, key]) => key!.replaceAll('_', '-') === name);
-  return readServerFlags(process, name).value(name) ?? (setting && (setting[2] ?? 'ON'));
+  const settings = [...text.matchAll(/^([\w-]+)(?: *= *(\S+))?/gm)].filter(([, key]) => key!.replaceAll('_', '-') === name);
+  return [...readServerFlags(process, name).values(name).toReversed(), ...settings.map(([, , value]) => value ?? 'ON')];
+}
+
+const optionOf = (process: Process, name: string): string | undefined => optionsOf(process, name)[0];
+
+/**
+ * Returns MySQL's error for initializing a directory that has entries. It skips names that start with a dot, and `lost+found` from version
+ * 8. MariaDB and MySQL before 5.7 don't check.
+ */
+function directoryError(process: Process, { publisher }: Edition, version: string, entries: readonly string[]): string | undefined {
+  if (publisher !== 'official' || version.endsWith('MariaDB') || /^5\.[0-6]\b/.test(version)) return undefined;
+  const isVersion5 = /^5\b/.test(version);
+  const ignored = isVersion5 ? optionsOf(process, 'ignore-db-dir') : ['lost+found'];
+  if (entries.every((entry) => entry.startsWith('.') || ignored.includes(entry))) return undefined;
+  const code = isVersion5 ? '' : '[MY-010457] [Server] ';
+  return `${isoTime(process)} 0 [ERROR] ${code}--initialize specified but the data directory has files in it. Aborting.`;
 }
 
 /** Returns whether the server has a replica's options, or the variable that names the primary in Bitnami's images. */
@@ -78,8 +93,8 @@ async function start(process: Process, edition: Edition, version: string, direct
     ? Array.from(process.random.bytes(16), (byte) => byte.toString(36)).join('')
     : (variable(process, 'ROOT_PASSWORD') ?? variable(process, 'MASTER_ROOT_PASSWORD') ?? '');
   const own = database ? [database] : [];
-  const store = await openStore(process, optionOf(process, 'datadir') ?? directory, 'mysql', (): SqlData => {
-    const problem = environmentError(process, edition, isMaria);
+  const store = await openStore(process, optionOf(process, 'datadir') ?? directory, 'mysql', (entries): SqlData => {
+    const problem = environmentError(process, edition, isMaria) ?? directoryError(process, edition, version, entries);
     if (problem) throw new DatabaseError('demand', problem);
     return {
       users: [{ name: 'root', password: secret, grants: ['*'] }, ...(user && password ? [{ name: user, password, grants: own }] : [])],

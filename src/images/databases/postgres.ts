@@ -31,17 +31,28 @@ const tools = () =>
     ['/usr/bin', '/usr/local/bin'],
   );
 
+/** Returns initdb's error for a directory that has entries. Its advice depends on whether they suggest a mount point. */
+function notEmptyError(directory: string, entries: readonly string[]): string {
+  const error = `initdb: error: directory "${directory}" exists but is not empty\n`;
+  if (entries.some((entry) => entry !== 'lost+found' && !entry.startsWith('.')))
+    return `${error}initdb: hint: If you want to create a new database system, either remove or empty the directory "${directory}" or run initdb with an argument other than "${directory}".`;
+  const found = entries.some((entry) => entry.startsWith('.')) ? 'a dot-prefixed/invisible file' : 'a lost+found directory';
+  return `${error}initdb: detail: It contains ${found}, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.`;
+}
+
 async function start(process: Process, edition: Edition, version: string, directory: string): Promise<undefined> {
   const { publisher } = edition;
   const variable = (...names: string[]): string | undefined =>
     setting(process, ...names.flatMap((name) => [`POSTGRES_${name}`, ...(publisher === 'official' ? [] : [`POSTGRESQL_${name}`])]));
   const user = variable('USER', 'USERNAME') ?? 'postgres';
   const database = variable('DB', 'DATABASE') ?? user;
-  const store = await openStore(process, process.env['PGDATA'] ?? directory, 'postgres', (): SqlData => {
+  const dataDirectory = process.env['PGDATA'] ?? directory;
+  const store = await openStore(process, dataDirectory, 'postgres', (entries): SqlData => {
     const password = variable('PASSWORD') ?? '';
     const isTrusting = variable('HOST_AUTH_METHOD') === 'trust';
     const missingError = missingVariable(process, edition.facts);
     if (missingError && !password && !isTrusting) throw new DatabaseError('demand', missingError);
+    if (publisher === 'official' && entries.length > 0) throw new DatabaseError('demand', notEmptyError(dataDirectory, entries));
     const others =
       publisher === 'official' || user === 'postgres'
         ? []

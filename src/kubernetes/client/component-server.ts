@@ -15,12 +15,15 @@ import {
   type IncomingRequest,
   type Listener,
   type Network,
+  type NetworkError,
   type Telemetry,
 } from '#host';
 import type { Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import { featureMetric } from './component-gates.ts';
+import { readKeyPair } from './credential-files.ts';
 import { isFrontProxy, proxiedUser, type FrontProxyRules } from './front-proxy.ts';
+import { aggregateText, certificateProblems } from './refused-credentials.ts';
 import type { RestClient } from './rest-client.ts';
 
 /** The trusted front proxies and client CAs. */
@@ -28,6 +31,9 @@ interface TrustedCas {
   readonly clientCas?: readonly Certificate[];
   readonly frontProxy?: FrontProxyRules & { readonly cas: readonly Certificate[] };
 }
+
+/** Whether each named health check passes. */
+type Checks = Readonly<Record<string, () => boolean>>;
 
 export interface ComponentServerOptions extends TrustedCas {
   readonly network: Network;
@@ -41,8 +47,8 @@ export interface ComponentServerOptions extends TrustedCas {
   readonly laterClientCas?: Promise<readonly Certificate[]> | undefined;
   /** The client for delegated access checks. Without it, every path is public, as on kube-proxy's metrics port. */
   readonly reviewer?: RestClient;
-  /** The named checks for /healthz, /livez and /readyz. Each returns a reason if it fails. */
-  readonly checks?: Readonly<Record<string, () => string | undefined>>;
+  /** The checks that /readyz has besides `ping`. */
+  readonly readinessChecks?: Checks | undefined;
   /** The release whose feature gates /metrics lists. */
   readonly release?: Release;
   readonly flagz?: string | undefined;
@@ -59,14 +65,14 @@ const plain = (status: number, body: string): HttpAnswer => ({
   body,
 });
 
-function health(path: string, checks: Readonly<Record<string, () => string | undefined>>, verbose: boolean): HttpAnswer {
+function health(path: string, checks: Checks, verbose: boolean): HttpAnswer {
   const name = path.slice(1);
   const lines: string[] = [];
   let failed = false;
-  for (const [check, run] of Object.entries(checks)) {
-    const reason = run();
-    if (reason !== undefined) failed = true;
-    lines.push(reason === undefined ? `[+]${check} ok` : `[-]${check} failed: reason withheld`);
+  for (const [check, run] of Object.entries({ ping: () => true, ...checks })) {
+    const isPassed = run();
+    if (!isPassed) failed = true;
+    lines.push(isPassed ? `[+]${check} ok` : `[-]${check} failed: reason withheld`);
   }
   if (failed) return plain(500, `${lines.join('\n')}\n${name} check failed\n`);
   return plain(200, verbose ? `${lines.join('\n')}\n${name} check passed\n` : 'ok');
@@ -78,18 +84,22 @@ interface AuthenticatedUser {
   readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
+/** Returns the user, or the reasons for refusing the request's credentials. */
 async function authenticate(
   request: IncomingRequest,
   reviewer: RestClient,
   { frontProxy, clientCas = [] }: TrustedCas,
-): Promise<AuthenticatedUser | undefined> {
-  const certificate = request.peer.certificate;
+): Promise<AuthenticatedUser | string[]> {
+  const { certificate, certificateProblem } = request.peer;
   if (certificate && frontProxy && isFrontProxy(certificate, frontProxy.cas, clientCas)) {
     const proxied = proxiedUser(certificate, frontProxy, request.headers);
-    return proxied && { user: proxied.name, groups: [...new Set([...proxied.groups, 'system:authenticated'])], extra: proxied.extra };
+    if (!proxied) return [];
+    return { user: proxied.name, groups: [...new Set([...proxied.groups, 'system:authenticated'])], extra: proxied.extra };
   }
   if (certificate) return { user: certificate.subject.commonName, groups: [...certificate.subject.organizations, 'system:authenticated'] };
   const token = /^Bearer (.+)$/i.exec(header(request.headers, 'authorization') ?? '')?.[1];
+  const problems = certificateProblems(certificateProblem, frontProxy !== undefined);
+  if (!token && certificateProblem) return problems;
   if (!token) return { user: 'system:anonymous', groups: ['system:unauthenticated'] };
   const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token } };
   const review = await reviewer.json<{ status?: { authenticated?: boolean; user?: { username?: string; groups?: string[] } } }>({
@@ -97,7 +107,7 @@ async function authenticate(
     path: '/apis/authentication.k8s.io/v1/tokenreviews',
     body,
   });
-  if (!review.status?.authenticated) return undefined;
+  if (!review.status?.authenticated) return [...problems, 'invalid bearer token'];
   return { user: review.status.user?.username ?? '', groups: review.status.user?.groups ?? [] };
 }
 
@@ -105,11 +115,12 @@ interface DelegatedAuthOptions extends TrustedCas {
   readonly resourceAttributes?: Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name', string>> | undefined;
 }
 
-/** Checks a request with the API server. Returns a 401 or 403 response, or undefined if it's allowed. */
+/** Checks a request with the API server. Returns a 401 or 403 response, or undefined if it's allowed. It logs refused credentials. */
 export async function delegatedRefusal(
   request: IncomingRequest,
   path: string,
   reviewer: RestClient,
+  telemetry: Telemetry,
   authOptions: DelegatedAuthOptions = {},
 ): Promise<HttpAnswer | undefined> {
   const { resourceAttributes } = authOptions;
@@ -119,7 +130,10 @@ export async function delegatedRefusal(
     headers: [['content-type', 'application/json']],
     body: JSON.stringify(failure(code, reason, message).status),
   });
-  if (!user) return refuse(401, 'Unauthorized', 'Unauthorized');
+  if (Array.isArray(user)) {
+    if (user.length > 0) telemetry.log('error', `"Unable to authenticate the request" err=${JSON.stringify(aggregateText(user))}`);
+    return refuse(401, 'Unauthorized', 'Unauthorized');
+  }
   if (user.groups.includes('system:masters')) return undefined;
   const verb = request.method.toLowerCase();
   const spec = {
@@ -142,15 +156,22 @@ export async function delegatedRefusal(
   return refuse(403, 'Forbidden', `${resource}.${group} is forbidden: ${denied}`);
 }
 
+export function listenFailureText(address: string | undefined, port: number, error: NetworkError): string {
+  const place = `${address ?? '0.0.0.0'}:${port}`;
+  return `failed to create listener: failed to listen on ${place}: listen tcp ${place}: ${error.message}`;
+}
+
 /** Serves a component's port until the process ends. Rejects with NetworkError if the port is already in use. */
 export function serveComponent(options: ComponentServerOptions): Promise<Listener> {
-  const { network, telemetry, checks = { ping: () => undefined }, handlers = {}, reviewer, release, flagz } = options;
+  const { network, telemetry, readinessChecks = {}, handlers = {}, reviewer, release, flagz } = options;
   let trusted: TrustedCas = options;
   const handle = async (request: IncomingRequest): Promise<HttpAnswer> => {
     const [path = '/', query = ''] = request.path.split('?');
     if (path === '/healthz' || path === '/livez' || path === '/readyz')
-      return handlers[path]?.(request) ?? health(path, checks, new URLSearchParams(query).has('verbose'));
-    const refused = reviewer && (await delegatedRefusal(request, path, reviewer, trusted));
+      return (
+        handlers[path]?.(request) ?? health(path, path === '/readyz' ? readinessChecks : {}, new URLSearchParams(query).has('verbose'))
+      );
+    const refused = reviewer && (await delegatedRefusal(request, path, reviewer, telemetry, trusted));
     if (refused) return refused;
     if (path === '/flagz' && flagz) return plain(200, flagz);
     if (path === '/metrics')
@@ -192,8 +213,7 @@ export function servingIdentity(
   certFile?: string,
   keyFile?: string,
 ): Identity {
-  if (certFile && keyFile)
-    return { chain: crypto.certificatesFromPem(files.readText(certFile)), key: crypto.keyFromPem(files.readText(keyFile)) };
+  if (certFile && keyFile) return readKeyPair({ files, crypto }, 'serving-cert', certFile, keyFile);
   const key = crypto.generateKey();
   const now = clock.wallMs();
   const template = {

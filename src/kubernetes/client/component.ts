@@ -2,10 +2,11 @@
  * The shared main function of leader-elected components, such as kube-scheduler and kube-controller-manager. It loads the kubeconfig,
  * serves the secure port, runs the election and handles SIGTERM.
  */
-import { exposeProcessMetrics, randomUid, type Process, type Telemetry, type Identity } from '#host';
+import { exposeProcessMetrics, NetworkError, randomUid, type Process, type Telemetry, type Identity } from '#host';
 import { unusedFlagsWarning } from './component-flags.ts';
 import { configuredRelease, flagzText } from './component-gates.ts';
-import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
+import { listenFailureText, servingIdentity, serveComponent } from './component-server.ts';
+import { explaining, readCaBundle } from './credential-files.ts';
 import { eventRecorder } from './event-recorder.ts';
 import { frontProxyRules } from './front-proxy.ts';
 import { klogTelemetry } from './klog.ts';
@@ -35,12 +36,17 @@ export interface LeaderComponent {
   readonly port: number;
   /** Supplies the missing value if only one of --kube-api-qps and --kube-api-burst is given. */
   readonly defaultRate: RateLimit;
-  /** Called on becoming the leader. Starts the component's work and then resolves. A rejection makes the process exit with code 1. */
+  /** Called on becoming the leader. Starts the component's work and then resolves. An error makes the process exit with code 1. */
   readonly lead: (context: LeadingContext) => Promise<void>;
+  /** The log's message if `lead` fails. */
+  readonly startFailure?: string;
   /** Whether it handles SIGTERM, and tries to release the Lease before it exits. The scheduler does, and the controller managers don't. */
   readonly releasesLease?: boolean;
-  readonly checks?: ComponentServerOptions['checks'];
+  /** What it has to finish before it joins the election. Until then, the check of this name fails in /readyz. */
+  readonly preparation?: { readonly check: string; run(context: LeadingContext): Promise<void> };
 }
+
+class LeadError extends Error {}
 
 export function userAgentOf(component: string, { version }: Release, suffix = ''): string {
   return `${component}/${version} (linux/amd64) kubernetes/0000000${suffix ? `/${suffix}` : ''}`;
@@ -81,13 +87,15 @@ async function serve(
   component: LeaderComponent,
   { telemetry, release, client }: LeadingContext,
   configAt: ConfigAt,
+  isPrepared: () => boolean,
 ): Promise<void> {
   const { files, crypto, network, clock } = process;
-  // Load both kubeconfigs, so that either one's errors are reported. Only the first is used, for both token reviews and access reviews.
-  const configs: RestConfig[] = [];
-  for (const path of [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')])
-    if (path) configs.push(configAt(path));
-  const [config] = configs;
+  // Load both kubeconfigs, so that either one's errors are reported. Only the last is used, for both token reviews and access reviews.
+  const configs = ['authentication', 'authorization'].flatMap((purpose) => {
+    const path = flags.get(`${purpose}-kubeconfig`);
+    return path ? explaining(`failed to get delegated ${purpose} kubeconfig`, () => configAt(path)) : [];
+  });
+  const config = configs.at(-1);
   const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release) });
   const clientCa = flags.get('client-ca-file');
   const proxyCa = flags.get('requestheader-client-ca-file');
@@ -96,13 +104,14 @@ async function serve(
   const lookupPath = clientCa || flags.on('authentication-skip-lookup', false) ? undefined : flags.get('authentication-kubeconfig');
   // With the same credentials, use the connection that the component opens anyway.
   const lookupClient = lookupPath === flags.get('kubeconfig') ? client : reviewer;
+  const address = flags.get('bind-address') ?? '0.0.0.0';
   await serveComponent({
     network,
     telemetry,
     port,
     release,
     flagz: flagzText(component.name, release, flags),
-    address: flags.get('bind-address') ?? '0.0.0.0',
+    address,
     identity: checkpointedIdentity(process, () =>
       servingIdentity(
         crypto,
@@ -114,25 +123,42 @@ async function serve(
         flags.get('tls-private-key-file'),
       ),
     ),
-    ...(clientCa && { clientCas: crypto.certificatesFromPem(files.readText(clientCa)) }),
+    ...(clientCa && {
+      clientCas: explaining('unable to load client CA provider', () => readCaBundle(process, 'client-ca-bundle', clientCa)),
+    }),
     laterClientCas: lookupPath && lookupClient ? publishedClientCas(process, lookupClient, telemetry) : undefined,
     ...(proxyCa && {
-      frontProxy: { ...frontProxyRules(flags, { hasDefaults: true }), cas: crypto.certificatesFromPem(files.readText(proxyCa)) },
+      frontProxy: {
+        ...frontProxyRules(flags, { hasDefaults: true }),
+        cas: explaining('unable to create request header authentication config', () => readCaBundle(process, 'request-header', proxyCa)),
+      },
     }),
     ...(reviewer && { reviewer }),
-    checks: { ping: () => undefined, ...component.checks },
+    readinessChecks: component.preparation && { [component.preparation.check]: isPrepared },
+  }).catch((cause: unknown) => {
+    throw cause instanceof NetworkError ? new Error(listenFailureText(address, port, cause), { cause }) : cause;
   });
 }
 
 /** Runs the election and leads. Resolves with `lost` if the Lease is lost, or `released` on termination. Rejects if `lead` fails. */
-function elect(process: Process, flags: Flags, component: LeaderComponent, context: LeadingContext): Promise<'lost' | 'released'> {
+function elect(
+  process: Process,
+  flags: Flags,
+  component: LeaderComponent,
+  context: LeadingContext,
+  identity: string,
+): Promise<'lost' | 'released'> {
   const { clock, random, checkpoint } = process;
-  const identity: string = checkpoint.keep('identity', () => identity) ?? `${process.hostname}_${randomUid(random)}`;
   const { telemetry, signal } = context;
   return new Promise((resolve, reject) => {
+    const fail = (cause: unknown): void => reject(new LeadError(errorMessage(cause), { cause }));
     const lead = (): void => {
       // `component.lead` reads all its flags before its first await, so any flag that is still unread after this call is unused.
-      component.lead(context).catch(reject);
+      try {
+        component.lead(context).catch(fail);
+      } catch (error) {
+        return fail(error);
+      }
       const warning = unusedFlagsWarning(flags);
       if (warning) telemetry.log('warning', warning);
     };
@@ -167,6 +193,7 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
           component: component.name === 'kube-scheduler' ? 'default-scheduler' : component.name,
         }),
         releasesOnCancel: component.releasesLease,
+        releasesWithoutRead: !context.release.has('readsLeaseBeforeRelease'),
         onStartedLeading: lead,
       },
       signal,
@@ -209,8 +236,15 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
       );
     telemetry.log('info', `Starting version="${release.version}"`);
     const context = { release, client: clientFor(''), telemetry, signal: terminating.signal, clientFor, throttled };
-    await serve(process, flags, component, context, configAt);
-    const end = await elect(process, flags, component, context);
+    // Only a candidate has an identity, so one that resumes from a snapshot doesn't prepare again.
+    let identity: string | undefined = process.checkpoint.keep('identity', (): string | undefined => identity);
+    await serve(process, flags, component, context, configAt, () => identity !== undefined);
+    if (identity === undefined && component.preparation) {
+      telemetry.facts({ leader: false, displacedBy: '' });
+      await component.preparation.run(context);
+    }
+    identity ??= `${process.hostname}_${randomUid(process.random)}`;
+    const end = terminating.signal.aborted ? 'released' : await elect(process, flags, component, context, identity);
     if (end === 'released') {
       if (component.releasesLease) telemetry.log('info', 'Requested to terminate, exiting');
       return terminatedCode;
@@ -219,7 +253,8 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     return 1;
   } catch (error) {
     if (terminating.signal.aborted) return terminatedCode;
-    telemetry.log('error', `"command failed" err="${errorMessage(error)}"`);
+    const message = (error instanceof LeadError && component.startFailure) || 'command failed';
+    telemetry.log('error', `"${message}" err=${JSON.stringify(errorMessage(error))}`);
     return 1;
   }
 }

@@ -98,7 +98,10 @@ async function work(controller: Controller<never>, body: ControllerBody, queue: 
       span.end();
     } catch (error) {
       const text = errorMessage(error);
-      telemetry.log('error', `Unhandled Error err="error syncing '${key}': ${text}, requeuing" logger="${controller.name}"`);
+      telemetry.log(
+        'error',
+        `"Unhandled Error" err=${JSON.stringify(`error syncing '${key}': ${text}, requeuing`)} logger="${controller.name}"`,
+      );
       queue.addRateLimited(key);
       span.end({ error: text });
     }

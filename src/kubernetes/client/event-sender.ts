@@ -33,9 +33,9 @@ export function eventSender(clock: Clock, telemetry: Telemetry | undefined): (na
     } catch (error) {
       // The response to an earlier try was lost, but the server had stored the Event.
       if (queued.tries > 0 && isAlreadyExists(error)) return [];
-      const text = errorMessage(error);
-      if (error instanceof StatusError) telemetry?.log('warning', `Server rejected event (will not retry!): ${text}`);
-      else telemetry?.log('error', `Unable to write event (may retry after sleeping): ${text}`);
+      const text = JSON.stringify(errorMessage(error));
+      if (error instanceof StatusError) telemetry?.log('error', `"Server rejected event (will not retry!)" err=${text}`);
+      else telemetry?.log('error', `"Unable to write event (may retry after sleeping)" err=${text}`);
       return error instanceof StatusError || ++queued.tries >= MAX_TRIES ? [] : [queued];
     }
   };

@@ -36,6 +36,7 @@ export {
 } from './component-flags.ts';
 export * from './component-gates.ts';
 export * from './component-server.ts';
+export * from './credential-files.ts';
 export * from './known-pod.ts';
 export * from './klog.ts';
 export * from './refused-credentials.ts';

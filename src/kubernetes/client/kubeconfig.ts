@@ -3,7 +3,7 @@
  * plugins, auth providers or proxies.
  */
 import type { Certificate, Crypto, Files, Identity, Process } from '#host';
-import { FileError } from '#host';
+import { FileError, keyPairOf } from '#host';
 import { decodeBase64Text, errorMessage } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 
@@ -144,8 +144,7 @@ function identityOf(files: Files, directory: string, user: KubeconfigUser, name:
     throw new Error(
       `invalid configuration: client-key-data or client-key must be specified for ${name} to use the clientCert authentication method.`,
     );
-  if (!certificate) throw new Error('tls: failed to find any PEM data in certificate input');
-  return { chain: crypto.certificatesFromPem(certificate), key: crypto.keyFromPem(key) };
+  return keyPairOf(crypto, certificate ?? '', key);
 }
 
 /** The configuration of a kubeconfig's context. Throws Errors with client-go's texts. `directory` is where relative file names start. */

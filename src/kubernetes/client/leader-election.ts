@@ -37,6 +37,8 @@ export interface LeaderElectionOptions {
   readonly retryPeriodMs?: number;
   /** Releases the Lease when the election ends, so that a standby doesn't have to wait for it to expire. */
   readonly releasesOnCancel?: boolean | undefined;
+  /** Writes the released Lease without reading it first, as client-go did up to 1.33. */
+  readonly releasesWithoutRead?: boolean | undefined;
   /** Records the `LeaderElection` event "x became leader". */
   readonly events?: EventRecorder;
   /** Called once, when this process holds the Lease. */

@@ -16,6 +16,7 @@ interface LeaseLockOptions {
   readonly identity: string;
   readonly leaseDurationMs: number;
   readonly requestLimits: RequestOptions & { readonly signal: AbortSignal; readonly timeoutMs: number };
+  readonly releasesWithoutRead?: boolean | undefined;
   onNewLeader?(identity: string): void;
 }
 
@@ -103,7 +104,7 @@ export class LeaseLock {
     const { client, name, namespace, identity, clock, requestLimits } = this.options;
     if (this.holder !== identity) return;
     const limits = { timeoutMs: requestLimits.timeoutMs };
-    const lease = await client.get(resources.leases, name, namespace, limits);
+    const lease = this.options.releasesWithoutRead ? this.lease! : await client.get(resources.leases, name, namespace, limits);
     if (lease.spec?.holderIdentity !== identity) return;
     const now = formatMicroTime(clock.wallMs());
     const spec = { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };

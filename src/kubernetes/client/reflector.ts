@@ -7,6 +7,7 @@ import { isExpired, isResourceVersionTooLarge, StatusError, type KubeObject } fr
 import type { Clock, Random, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { backOff, type BackOff } from './back-off.ts';
+import { RequestError } from './request-error.ts';
 import type { Resource } from './resource.ts';
 import type { ListOptions, RestClient } from './rest-client.ts';
 import { signalTree } from './signals.ts';
@@ -29,6 +30,8 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly telemetry?: Telemetry;
   /** Set if the consumer doesn't read managedFields, so watch events can be parsed without them. */
   readonly trimsManagedFields?: boolean;
+  /** Where the back-off stops growing, in place of 30 seconds. */
+  readonly maxBackOffMs?: number;
 }
 
 const LIST_PAGE_SIZE = 500;
@@ -45,6 +48,8 @@ class Reflector<T extends KubeObject> {
   private listVersion = '0';
   /** The last resource version seen. Undefined means that a list is needed. */
   private lastVersion: string | undefined;
+  /** Whether the server accepted the latest watch. */
+  private hasOpened = false;
   private readonly delay: BackOff;
   private readonly selectors: Pick<ListOptions, 'namespace' | 'labelSelector' | 'fieldSelector'>;
 
@@ -53,7 +58,7 @@ class Reflector<T extends KubeObject> {
     private readonly target: ReflectorTarget<T>,
   ) {
     const { namespace, labelSelector, fieldSelector } = options;
-    this.delay = backOff(BACK_OFF, options.random);
+    this.delay = backOff({ ...BACK_OFF, maxMs: options.maxBackOffMs ?? BACK_OFF.maxMs }, options.random);
     this.selectors = {
       ...(namespace && { namespace }),
       ...(labelSelector && { labelSelector }),
@@ -87,6 +92,7 @@ class Reflector<T extends KubeObject> {
     const startedMs = clock.monotonicMs();
     let events = 0;
     const timeoutSeconds = Math.floor(MIN_WATCH_SECONDS * (1 + random.next()));
+    this.hasOpened = false;
     const stream = await client.watch(resource, {
       ...this.selectors,
       resourceVersion: this.lastVersion ?? '',
@@ -95,6 +101,7 @@ class Reflector<T extends KubeObject> {
       timeoutSeconds,
       signal,
     });
+    this.hasOpened = true;
     const openedMs = clock.monotonicMs();
     try {
       for await (const event of stream) {
@@ -131,8 +138,20 @@ class Reflector<T extends KubeObject> {
     return true;
   }
 
+  /** Like client-go, it says nothing about a watch that only has to be opened again. */
+  private report(error: unknown, wasListing: boolean): void {
+    const { telemetry, resource } = this.options;
+    const isRefused =
+      error instanceof RequestError ? error.code === 'ECONNREFUSED' : error instanceof StatusError && error.status.code === 429;
+    if (!wasListing && (isRefused || isExpired(error))) return;
+    const type = `*${resource.version}.${resource.kind}`;
+    const text = JSON.stringify(wasListing ? `failed to list ${type}: ${errorMessage(error)}` : errorMessage(error));
+    if (wasListing || !this.hasOpened) telemetry?.log('error', `"Failed to watch" err=${text} logger="UnhandledError" type="${type}"`);
+    else telemetry?.log('info', `"Warning: watch ended with error" type="${type}" err=${text}`);
+  }
+
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, telemetry, resource } = this.options;
+    const { clock } = this.options;
     const requests = signalTree(signal);
     while (!signal.aborted) {
       const isListing = this.lastVersion === undefined;
@@ -143,8 +162,7 @@ class Reflector<T extends KubeObject> {
       } catch (error) {
         if (signal.aborted) return;
         if (this.recover(error, isListing)) {
-          const text = errorMessage(error);
-          telemetry?.log('warning', `Failed to ${isListing ? 'list' : 'watch'} *${resource.version}.${resource.kind}: ${text}`);
+          this.report(error, isListing);
           await pause(clock, this.delay.next(), request.signal);
         }
       } finally {

@@ -8,11 +8,10 @@ const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 /** The scheduler's choice of a node, for claims that wait for their first consumer. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
-/** The beta and current annotations that name a claim's provisioner. */
-export const PROVISIONER_ANNOTATIONS = [
-  'volume.beta.kubernetes.io/storage-provisioner',
-  'volume.kubernetes.io/storage-provisioner',
-] as const;
+/** Names a claim's provisioner. */
+export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
+/** The earlier name of that annotation, which is still set beside it. */
+export const BETA_STORAGE_PROVISIONER = 'volume.beta.kubernetes.io/storage-provisioner';
 /** Names the provisioner that created a volume. */
 export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 

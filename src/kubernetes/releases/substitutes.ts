@@ -12,6 +12,7 @@ export const ANY_RETIRED_VERSION = '1.x';
 /** The last minor version at apt.kubernetes.io. */
 export const LAST_RETIRED_MINOR = 28;
 
+/** The key of a control plane node's label and taint. */
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
 /** The earlier name of the control plane's taint and label, and the last minor version whose kubeadm set that taint. */
 export const MASTER_ROLE = 'node-role.kubernetes.io/master';

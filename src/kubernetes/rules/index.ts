@@ -9,6 +9,7 @@ export * from './restart-policy.ts';
 export * from './displayed-status.ts';
 export * from './field-managers.ts';
 export * from './ingress-paths.ts';
+export * from './node-role.ts';
 export * from './placement.ts';
 export * from './pod-networks.ts';
 export * from './safe-sysctls.ts';

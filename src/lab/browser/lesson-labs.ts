@@ -5,7 +5,7 @@ import { catchUpClock, type ClusterSnapshot, type Lab } from '#lab';
 import { download } from '#loader';
 import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MakeLabOptions } from './make-lab.ts';
-import { addressesOf } from './prepared-clusters.ts';
+import { addressesOf } from './prepared-files.ts';
 
 /** The minimum interval between evaluations of a lesson's checks. */
 const CHECKS_EVERY_MS = 25;

@@ -3,7 +3,7 @@ import type { SharedClock, WorkerPool } from '#host/browser';
 import type { Lab, LabStore, LessonOptions, LabOptions } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { startWorker } from './start-worker.ts';
-import type { PreparedAddresses } from './prepared-clusters.ts';
+import type { PreparedAddresses } from './prepared-files.ts';
 
 /**
  * How far in the past a new cluster's clock starts. A boot takes about 20 s of lab time in a few real seconds, and must not end in the
@@ -48,7 +48,7 @@ export const preparedAddresses = (): Promise<PreparedAddresses> => import('./pre
 
 /** Downloads the prerendered picture of a new cluster's map. Returns undefined if the build has no prepared snapshot for this spec. */
 export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<string | undefined> {
-  const [{ downloadPicture }, addresses] = await Promise.all([import('./prepared-clusters.ts'), preparedAddresses()]);
+  const [{ downloadPicture }, addresses] = await Promise.all([import('./prepared-files.ts'), preparedAddresses()]);
   return downloadPicture(addresses, spec);
 }
 

@@ -10,7 +10,7 @@ import { listNotes } from './remarks.ts';
 import { isServed } from './results.ts';
 import type { Autoscaler, Controller, Ingress, Routes, Service } from './services.ts';
 import { holdAutoscalers, listControllers, listSubjects, type Subject } from './subjects.ts';
-import { HEALTHY_FOR_MS, Targets, textOf } from './targets.ts';
+import { HEALTHY_FOR_MS, Targets, textOf, unmeasuredLine } from './targets.ts';
 import { listWebhooks, type Webhook } from './webhooks.ts';
 import { ownerKey } from './workloads.ts';
 
@@ -92,9 +92,7 @@ export async function takeBaseline(copy: Copy, options: DrillOptions): Promise<B
   const controllers = await listControllers(copy);
   const subjects = await listSubjects(copy, pods, routes, controllers, minimums);
   const { peers, ...measured } = await targets.keepWorking(pods);
-  const unhealthy = measured.unmeasured
-    .filter(({ isUnhealthy }) => isUnhealthy)
-    .map(({ kind, name, reason }) => `${kind} ${name}: ${reason}`);
+  const unhealthy = measured.unmeasured.filter(({ isUnhealthy }) => isUnhealthy).map(unmeasuredLine);
   const ownProblems = [...unhealthy, ...subjects.filter((subject) => !isSystemObject(subject)).flatMap(problemOf)];
   if (options.requireHealthy && ownProblems.length > 0)
     throw drillError('unhealthy', ["the application isn't healthy to begin with", ...ownProblems].join('\n'));

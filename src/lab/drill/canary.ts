@@ -4,7 +4,7 @@
  */
 import { controllerOf } from '#apimachinery';
 import type { DrillResult, MachineInfo } from '#lab';
-import { isNodeReady } from '#rules';
+import { isControlPlaneNode, isNodeReady } from '#rules';
 import { isActive, type NodeObject, type PodObject } from '#diagnoses';
 import type { Copy } from './copy.ts';
 import { Gaps } from './results.ts';
@@ -57,7 +57,7 @@ export class Canary {
   /** Starts the pod on one of the `remaining` nodes. It prefers worker nodes, because they depend on the load balancer. */
   static async start(copy: Copy, remaining: readonly NodeObject[]): Promise<Canary> {
     const ready = remaining.filter(isNodeReady);
-    const workers = ready.filter(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined);
+    const workers = ready.filter((node) => !isControlPlaneNode(node));
     const isCreated = ready.length > 0 && (await copy.request(REPLICA_SETS, 'POST', manifestFor(workers.length > 0 ? workers : ready)));
     if (!isCreated) return new Canary(copy, false);
     for (const untilMs = copy.nowMs + START_LIMIT_MS; copy.nowMs < untilMs;) {

@@ -5,5 +5,6 @@
  */
 export { jobNote, type Batch } from './remarks.ts';
 export { runDrill } from './run-drill.ts';
+export { unmeasuredLine } from './targets.ts';
 export { Trials, type TrialRunner } from './trials.ts';
-export { workloadKeyOf } from './workloads.ts';
+export { rowKey, workloadKeyOf } from './workloads.ts';

@@ -13,7 +13,7 @@ import type { Subject } from './subjects.ts';
 import { budgetsOf, isOfOneNode, podsLeft, volumesOf, type Explanation, type Surroundings } from './surroundings.ts';
 import { textOf } from './targets.ts';
 import type { Observed, ObservedVisit, ObservedWorkload } from './trial.ts';
-import { workloadKeyOf } from './workloads.ts';
+import { ownerKey, rowKey, workloadKeyOf } from './workloads.ts';
 
 const VERDICTS = { ok: 'survives', degraded: 'survives', recovered: 'outage', down: 'down' } as const;
 const WORST_FIRST: readonly DrillWorkload['verdict'][] = ['down', 'outage', 'unmeasured', 'survives'];
@@ -147,9 +147,9 @@ function gravestOf(warnings: readonly DrillWarning[]): DrillWarning[] {
 /** Returns each workload's worst row, with the warnings of all its rows. One that no trial has touched wasn't measured. */
 export function worstRows(subjects: readonly Subject[], rows: readonly DrillWorkload[]): DrillWorkload[] {
   const byKey = new Map<string, DrillWorkload[]>();
-  for (const row of rows) byKey.set(`${row.kind} ${row.name}`, [...(byKey.get(`${row.kind} ${row.name}`) ?? []), row]);
+  for (const row of rows) byKey.set(rowKey(row), [...(byKey.get(rowKey(row)) ?? []), row]);
   const worst = subjects.map((subject) => {
-    const own = byKey.get(`${subject.kind} ${subject.namespace}/${subject.name}`)?.sort(worstFirst);
+    const own = byKey.get(ownerKey(subject))?.sort(worstFirst);
     if (own) {
       const ofOthers = own.slice(1).flatMap(({ warnings, trial }) => warnings.map((each) => ({ ...each, ...(trial && { trial }) })));
       const row = { ...own[0]!, warnings: gravestOf([...own[0]!.warnings, ...ofOthers]) };

@@ -9,7 +9,7 @@ import { defaultTargets, DNS_TARGET, exists, isDnsTarget, isPeerService, kindOf,
 import { servicesOf, tcpPortsOf, whyNotVisitable } from './services.ts';
 import type { NetworkPolicy, Routes, Scalable, Service, Target } from './services.ts';
 import { gatherWhy, type Lists } from './why.ts';
-import { isWorking } from './workloads.ts';
+import { isWorking, rowKey } from './workloads.ts';
 
 /** How long visits and changes have to succeed to count as healthy. */
 export const HEALTHY_FOR_MS = 5_000;
@@ -19,6 +19,8 @@ const OTHER_PORTS = { max: 4, forMs: 20_000 } as const;
 const NETWORK_POLICIES = '/apis/networking.k8s.io/v1/networkpolicies';
 
 type Visit = AvailabilityRecord['visits'][number];
+
+export const unmeasuredLine = (target: Pick<Unmeasured, 'kind' | 'name' | 'reason'>): string => `${rowKey(target)}: ${target.reason}`;
 
 export interface Measured extends Pick<DrillStart, 'targets' | 'unmeasured' | 'notes'> {
   /** The Services that list unready pods on purpose. They get no visitors, and are judged by their pods. */

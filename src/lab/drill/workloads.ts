@@ -47,7 +47,10 @@ export function ownerOf(pod: PodObject): Owner {
   return { kind: controller.kind, namespace, name: workloadNameOf(pod) };
 }
 
-export const ownerKey = ({ kind, namespace, name }: Owner): string => `${kind} ${namespace}/${name}`;
+/** Identifies the object of a report's row or note, whose `name` is `NAMESPACE/NAME`. */
+export const rowKey = ({ kind, name }: { readonly kind: string; readonly name: string }): string => `${kind} ${name}`;
+
+export const ownerKey = ({ kind, namespace, name }: Owner): string => rowKey({ kind, name: `${namespace}/${name}` });
 
 export const workloadKeyOf = (pod: PodObject): string => ownerKey(ownerOf(pod));
 

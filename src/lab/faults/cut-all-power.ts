@@ -4,16 +4,6 @@ import type { Fault } from './fault.ts';
 export const cutAllPower: Fault = {
   name: 'cut-all-power',
   of: 'cluster',
-  texts: {
-    en: {
-      title: 'Cut the power to all machines',
-      does: 'The machines lose everything in memory and boot from their disks. etcd keeps its data, and containers restart.',
-    },
-    de: {
-      title: 'Stromausfall auf allen Maschinen',
-      does: 'Die Maschinen verlieren ihren Arbeitsspeicher und booten von ihren Festplatten. etcd behält seine Daten, und Container starten neu.',
-    },
-  },
   isDestructive: true,
   isPossible: () => true,
   async act({ machines }) {

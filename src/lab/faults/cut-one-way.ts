@@ -5,14 +5,7 @@ import { healLinks } from './link-faults.ts';
 export const cutOneWay: Fault = {
   name: 'cut-one-way',
   of: 'links',
-  onLink: {
-    en: { title: 'Cut one way', does: 'Drops packets from the first machine to the second. The other direction still works.' },
-    de: { title: 'Einseitig trennen', does: 'Verwirft Pakete von der ersten Maschine zur zweiten. Die Gegenrichtung funktioniert weiter.' },
-  },
-  texts: {
-    en: { title: 'Block outgoing traffic', does: 'Drops every packet that this machine sends. It still receives packets.' },
-    de: { title: 'Ausgehenden Traffic blockieren', does: 'Verwirft jedes Paket, das diese Maschine sendet. Sie empfängt weiter Pakete.' },
-  },
+  onLink: 'cut-link-one-way',
   isPossible: ({ machine, machines, faults }) =>
     machines.some(
       (name) =>

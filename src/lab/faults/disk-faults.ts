@@ -1,6 +1,6 @@
 /** Shared code for disk faults. A disk has at most one fault at a time, and the same repair action clears any of them. */
 import type { LabFault } from '../api/lab.ts';
-import type { Fault, FaultAction, FaultContext, InEachLanguage } from './fault.ts';
+import type { Fault, FaultAction, FaultContext } from './fault.ts';
 import { isOn } from './machine-states.ts';
 
 type DiskState = Extract<LabFault, { kind: 'disk' }>['fault'];
@@ -9,24 +9,17 @@ const present = ({ machine, faults }: FaultContext): DiskState | undefined =>
   faults.flatMap((each) => (each.kind === 'disk' && each.machine === machine?.name ? [each.fault] : []))[0];
 
 const healDisk: FaultAction = {
-  texts: {
-    en: { title: 'Repair disk', does: 'Removes the disk fault.' },
-    de: { title: 'Festplatte reparieren', does: 'Behebt die Störung der Festplatte.' },
-  },
+  name: 'repair-disk',
   isPossible: (context) => isOn(context) && present(context) !== undefined,
   act: (lab, { machine }) => lab.disk.fault(machine, 'none'),
 };
 
-/** Defines the fault that puts a disk into `state`. `describe` is the status label for such a disk. */
-export const diskFault = (
-  state: DiskState,
-  { describe, ...names }: Pick<Fault, 'name' | 'texts'> & { readonly describe: InEachLanguage<string> },
-): Fault => ({
-  ...names,
+/** Defines the fault that puts a disk into `state`. */
+export const diskFault = (state: DiskState, name: Fault['name']): Fault => ({
+  name,
   of: 'disk',
   isPossible: (context) => isOn(context) && present(context) !== state,
   act: (lab, { machine }) => lab.disk.fault(machine, state),
-  describe: (fault) => (fault.kind === 'disk' && fault.fault === state ? describe : undefined),
   remedy: healDisk,
 });
 

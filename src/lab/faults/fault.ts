@@ -1,5 +1,5 @@
 /**
- * The definition of a fault: its labels, its action and its remedy. The page, scripts and randomized simulations all use it. Each fault has
+ * The definition of a fault: its name, its action and its remedy. The page, scripts and randomized simulations all use it. Each fault has
  * its own file and an entry in index.ts.
  */
 import type { ComponentInfo, FaultPlace, Lab, LabFault, MachineInfo } from '../api/lab.ts';
@@ -14,22 +14,23 @@ export interface FaultContext {
   readonly faults: readonly LabFault[];
 }
 
-/** A text in each of the page's languages. Adding a language here makes the compiler require it in every fault. */
-export interface InEachLanguage<Words> {
-  readonly en: Words;
-  readonly de: Words;
-}
+type RemedyName =
+  | 'power-on'
+  | 'thaw-machine'
+  | 'start'
+  | 'thaw'
+  | 'restore-network'
+  | 'repair-disk'
+  | 'correct-clock'
+  | 'renew-certificates'
+  | 'remove-noisy-client';
 
-interface ActionTexts {
-  /** The button label. */
-  readonly title: string;
-  /** A short description of the effect. */
-  readonly does: string;
-}
+/** Names an action's label and description in `src/texts/en/fault-actions.ts`. */
+type ActionName = FaultName | RemedyName | 'cut-link' | 'cut-link-one-way';
 
 /** An action that injects or clears a fault. */
 export interface FaultAction {
-  readonly texts: InEachLanguage<ActionTexts>;
+  readonly name: ActionName;
   readonly isDestructive?: boolean;
   isPossible(context: FaultContext): boolean;
   act(lab: Lab, place: FaultPlace): Promise<void>;
@@ -48,10 +49,8 @@ export interface Fault extends FaultAction {
   readonly of: 'machine' | 'component' | 'links' | 'disk' | 'clock' | 'cluster';
   /** The largest `latencyMs` that the fault accepts. If unset, it doesn't accept that option. */
   readonly maxLatencyMs?: number;
-  /** The labels for applying the fault to a single link, if that's possible. */
-  readonly onLink?: InEachLanguage<ActionTexts>;
-  /** Returns a status label for a matching entry in `lab.faults.list()`, such as `+300 ms` or `disk full`. */
-  describe?(present: LabFault): InEachLanguage<string> | undefined;
+  /** The name of the action on a single link, if the fault can be applied to one. */
+  readonly onLink?: ActionName;
   /** The action that clears the fault. It's undefined if the cluster recovers by itself. */
   readonly remedy?: FaultAction;
   /** Injects the fault in a randomized simulation, and returns a function that clears it. Simulations skip faults without it. */

@@ -5,17 +5,10 @@ import { isOn } from './machine-states.ts';
 export const freezeMachine: Fault = {
   name: 'freeze-machine',
   of: 'machine',
-  texts: {
-    en: { title: 'Freeze', does: 'Suspends every process (SIGSTOP).' },
-    de: { title: 'Einfrieren', does: 'Friert jeden Prozess ein (SIGSTOP).' },
-  },
   isPossible: (context) => isOn(context) && context.machine?.state !== 'frozen',
   act: (lab, { machine }) => lab.machines.freeze(machine),
   remedy: {
-    texts: {
-      en: { title: 'Thaw', does: 'Resumes every process (SIGCONT).' },
-      de: { title: 'Auftauen', does: 'Lässt jeden Prozess weiterlaufen (SIGCONT).' },
-    },
+    name: 'thaw-machine',
     isPossible: ({ machine }) => machine?.state === 'frozen',
     act: (lab, { machine }) => lab.machines.thaw(machine),
   },

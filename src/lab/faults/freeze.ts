@@ -5,17 +5,10 @@ import { isFrozen, isAlive } from './machine-states.ts';
 export const freeze: Fault = {
   name: 'freeze',
   of: 'component',
-  texts: {
-    en: { title: 'Freeze', does: 'Suspends the process (SIGSTOP).' },
-    de: { title: 'Einfrieren', does: 'Friert den Prozess ein (SIGSTOP).' },
-  },
   isPossible: (context) => isAlive(context) && !isFrozen(context),
   act: (lab, { machine, component = '' }) => lab.machines.freeze(machine, component),
   remedy: {
-    texts: {
-      en: { title: 'Thaw', does: 'Resumes the process (SIGCONT).' },
-      de: { title: 'Auftauen', does: 'Lässt den Prozess weiterlaufen (SIGCONT).' },
-    },
+    name: 'thaw',
     isPossible: isFrozen,
     act: (lab, { machine, component = '' }) => lab.machines.thaw(machine, component),
   },

@@ -5,10 +5,6 @@ import { isAlive } from './machine-states.ts';
 export const kill: Fault = {
   name: 'kill',
   of: 'component',
-  texts: {
-    en: { title: 'Kill', does: 'Kills the process immediately (SIGKILL). The kubelet or systemd restarts it.' },
-    de: { title: 'Hart beenden', does: 'Beendet den Prozess sofort (SIGKILL). Das Kubelet oder systemd startet ihn neu.' },
-  },
   isDestructive: true,
   isPossible: isAlive,
   act: (lab, { machine, component = '' }) => lab.machines.kill(machine, component),

@@ -30,10 +30,7 @@ export const isIsolated = (context: FaultContext): boolean =>
   linksOf(context).filter(({ fault }) => fault.down).length >= (context.machines.length - 1) * 2;
 
 export const healLinks: FaultAction = {
-  texts: {
-    en: { title: 'Restore network', does: 'Removes all faults from its links.' },
-    de: { title: 'Netzwerk wiederherstellen', does: 'Behebt alle Störungen ihrer Verbindungen.' },
-  },
+  name: 'restore-network',
   isPossible: (context) => linksOf(context).length > 0,
   async act(lab, { machine, other }) {
     const links = lab.faults.list().filter((each) => each.kind === 'link');

@@ -2,11 +2,4 @@
 import { diskFault } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 
-export const readOnlyDisk: Fault = diskFault('read-only', {
-  name: 'read-only-disk',
-  describe: { en: 'disk read-only', de: 'Festplatte schreibgeschützt' },
-  texts: {
-    en: { title: 'Make disk read-only', does: 'Every write fails: read-only file system.' },
-    de: { title: 'Festplatte schreibschützen', does: 'Jeder Schreibvorgang scheitert: read-only file system.' },
-  },
-});
+export const readOnlyDisk: Fault = diskFault('read-only', 'read-only-disk');

@@ -4,8 +4,10 @@ import type { management } from '#contracts';
 import { type Simulation, diskImageOf } from '#host/simulated';
 import { SimulatedTime } from './simulated-time.ts';
 
-const STATUS_PERIOD_MS = 250;
-const RESUME_STATUS_MS = 10_000;
+/** How often the time is reported. Blank machines emit no other event at all. */
+const STATUS_PERIOD_MS = { blank: 250, cluster: 1_000 } as const;
+/** A cluster that is starting emits enough other events. */
+const FIRST_STATUS_MS = 10_000;
 
 /**
  * Wraps each call so that its `reject` is in the set `rejects` while it's pending. The owner can then fail calls to a powered-off machine.
@@ -42,20 +44,19 @@ export function simulatedDataCentre(simulation: Simulation, time = new Simulated
         machine.queue.enqueue(() => {
           isScheduled = false;
           const batch = takeBatch(machine, boot.incarnation, startedMs);
-          if (!batch) return;
-          onTelemetry(batch);
+          if (batch) onTelemetry(batch);
         });
       });
       const start = boot.role === 'workstation' ? startWorkstation : startClusterMachine;
       const control = await start(machine, boot);
-      // Lessons recheck their conditions on each lab event. Blank machines emit no events, so report the time periodically.
-      const reportTime = (): void => {
+      // Lessons recheck their conditions on lab events, and a cluster without a control plane emits none that they follow.
+      const reportTime = (periodMs: number): void => {
         time.emitStatus();
-        machine.timers.set(STATUS_PERIOD_MS, reportTime);
+        machine.timers.set(periodMs, () => reportTime(periodMs));
       };
-      if (boot.role === 'workstation' && (boot.provisioning.spec as { controlPlanes: number }).controlPlanes === 0) reportTime();
-      // A resumed cluster may have no control plane either, and a lesson has to notice when its wait for the components is over.
-      else if (boot.isWorkstation && resume) machine.timers.set(RESUME_STATUS_MS, () => time.emitStatus());
+      const hasBlankMachines = boot.role === 'workstation' && (boot.provisioning.spec as { controlPlanes: number }).controlPlanes === 0;
+      if (hasBlankMachines) reportTime(STATUS_PERIOD_MS.blank);
+      else if (boot.isWorkstation) machine.timers.set(FIRST_STATUS_MS, () => reportTime(STATUS_PERIOD_MS.cluster));
       return {
         ...(boot.isWorkstation ? trackingRejects(control, pendingCalls) : control),
         linkFault(peerAddress: string, fault: management.LinkFault) {

@@ -1,7 +1,7 @@
 /** Boots clusters in the simulator and takes a snapshot of each. The build ships such snapshots, and tests start from them. */
 import { withoutOutageParts } from '#host/simulated';
-import { shapeKey, type ClusterSnapshot, type Lab, type PreparedClusterCache } from '#lab';
-import type { ClusterSpec } from '#spec';
+import type { ClusterSnapshot, Lab, PreparedClusterCache } from '#lab';
+import { shapeKey, type ClusterSpec } from '#spec';
 import { simulatedLab, SIMULATED_START_MS } from './simulated-lab.ts';
 
 /** How long to keep running after the cluster is ready, so that the last status updates are in the snapshot. */

@@ -1,16 +1,7 @@
 /** Builds a lab on a simulation, as ../browser/make-lab.ts does on Web Workers. */
 import { createSimulation, type Simulation } from '#host/simulated';
-import {
-  createLab,
-  memoryStore,
-  type Lab,
-  type LabOptions,
-  type LabStore,
-  type ClusterSnapshot,
-  shapeKey,
-  type PreparedClusterCache,
-} from '#lab';
-import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
+import { createLab, memoryStore, type Lab, type LabOptions, type LabStore, type ClusterSnapshot, type PreparedClusterCache } from '#lab';
+import { shapeKey, completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
 import { openCopy, withTimeHeld } from '#lab/simulated/copies';

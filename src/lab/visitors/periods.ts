@@ -1,5 +1,6 @@
 /** Turns rounds of attempts into periods of availability. Pure. */
 import type { visits } from '#contracts';
+import { CHANCE_SUCCESS_MS } from '#facts';
 import type { AvailabilityPeriod } from '../api/visitors.ts';
 
 /** How much of the past the record keeps. */
@@ -9,7 +10,7 @@ const ERRORS_MAX = 8;
 /** Rounds that are further apart have unmeasured time between them, as when the workstation was off. */
 const GAP_MS = 10_000;
 /** Between uncertain failures, a run of successes or of failures that is shorter than this counts as chance. */
-const CHANCE_MS = { ok: 8_000, partial: Infinity, failing: 5_000 } as const;
+const CHANCE_MS = { ok: CHANCE_SUCCESS_MS, partial: Infinity, failing: 5_000 } as const;
 
 /** Consecutive rounds with the same state. */
 export interface Stretch extends Omit<AvailabilityPeriod, 'error' | 'isBeforeGap'> {

@@ -1,4 +1,5 @@
 /** Deploys and removes the application of the fault `noisy-client`. It's an ordinary workload, so the user can also delete it. */
+import { CONTROL_PLANE_ROLE } from '#releases';
 import { ignoreFailure } from '#stdlib';
 import type { Lab } from '../api/lab.ts';
 import type { FaultList } from '../state/fault-list.ts';
@@ -11,7 +12,6 @@ const DEPLOYMENT_PATH = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments/${NAM
 const METADATA = `metadata: {name: ${NAME}, namespace: ${NAMESPACE}}`;
 const DEFAULT_QPS = 150;
 const QPS_MAX = 1_000;
-const CONTROL_PLANE = 'key: node-role.kubernetes.io/control-plane';
 
 /**
  * The noisy client's manifest. A pod talks to one API server over a single connection, so each pod must be able to overload a server on its
@@ -41,11 +41,11 @@ items:
       metadata: {labels: {app: ${NAME}}}
       spec:
         serviceAccountName: ${NAME}
-        tolerations: [{${CONTROL_PLANE}, effect: NoSchedule}]
+        tolerations: [{key: ${CONTROL_PLANE_ROLE}, effect: NoSchedule}]
         affinity:
           nodeAffinity:
             preferredDuringSchedulingIgnoredDuringExecution:
-            - {weight: 100, preference: {matchExpressions: [{${CONTROL_PLANE}, operator: DoesNotExist}]}}
+            - {weight: 100, preference: {matchExpressions: [{key: ${CONTROL_PLANE_ROLE}, operator: DoesNotExist}]}}
         containers:
         - name: ${NAME}
           image: tabernetes.example/noisy-client:v1.0.0

@@ -13,6 +13,8 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'deployments-and-rollbacks': [2565153475],
   // The earlier incident could begin before the first restart.
   'controllers-keep-restarting': [898758226, 2835644507, 3975004511],
+  // The earlier check accepted only two replicas.
+  'tour-components': [3748393990],
   // The earlier setup installed no add-ons, so those attempts list only CoreDNS.
   'tour-lost-control-plane': [1729730655],
   // The earlier setup left all three leaders on the first node.
@@ -22,6 +24,12 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'tour-odd-numbers': [155119758],
   // The earlier step had no guess.
   'tour-test': [4212246564],
+  // The earlier buttons didn't undo a command that had run too early. The first numbers also had other conditions.
+  'down-to-the-container': [2229361960, 1519606985],
+  'no-scheduler': [2127175968, 3324028710],
+  'quorum-arithmetic': [1043262786, 301940343],
+  // The earlier pod.sh didn't replace a pod of the same name. The first number also had other conditions.
+  'write-a-scheduler': [1345563992, 761047989],
 
   // These have the same setup and the same IDs, but other conditions.
   'allow-one-client': [2416398155, 2163351181, 1965732816],
@@ -33,7 +41,6 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'configure-a-web-server': [420219113, 3088779077, 3842295183],
   'control-plane-from-binaries': [207903434],
   'daemonsets-and-statefulsets': [2959201000],
-  'down-to-the-container': [2229361960],
   'filter-and-score': [89525281],
   'find-the-fault': [
     3445502865, 2590003581, 1132448750, 2972769330, 484308722, 3209130176, 123763963, 172447626, 3504593531, 3588051259, 2683463065,
@@ -52,13 +59,11 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'lose-quorum': [115534166],
   'network-policies': [2427631529],
   'new-default-storage-class': [2597581776, 3639026270, 410651656],
-  'no-scheduler': [2127175968],
   'one-volume-on-two-nodes': [1313888168, 3206607568, 2976034605],
   'partition-the-leader': [4178661492],
   'pods-and-manifests': [1245960823],
   'probes-and-resources': [3385158616],
   'protect-the-control-plane': [2106754652],
-  'quorum-arithmetic': [1043262786],
   'race-of-loops': [3645706329],
   'read-execute-save': [4018995526],
   'replace-a-static-pod': [4124777331, 2583620661, 3326222146],
@@ -79,5 +84,4 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'who-is-who': [2166351574, 373221156],
   'who-makes-the-pods': [3939162951],
   'who-may-talk-to-etcd': [3951741263],
-  'write-a-scheduler': [1345563992],
 };

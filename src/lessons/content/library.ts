@@ -6,11 +6,7 @@ import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
 import { translateHead, translateLesson } from '../engine/file/translate.ts';
 import { textForRelease } from './earlier-releases.ts';
 import { PATH } from './path.ts';
-
-/** Languages other than English, and their folders. */
-const translations: Readonly<Record<string, () => Promise<ReadonlyMap<string, string>>>> = {
-  de: () => import('./de/index.ts').then(({ de }) => de),
-};
+import { translationOf } from './translations.ts';
 
 const englishTexts = (): Promise<ReadonlyMap<string, string>> => import('./english.ts').then(({ english }) => english);
 const fileOf = (id: string, language?: string): string => (language ? `lessons/${language}/${id}.md` : `lessons/${id}/lesson.md`);
@@ -26,10 +22,12 @@ function listedFields(text: string): string {
 
 /** Returns each lesson's metadata, in teaching order. A lesson without a translation falls back to English. */
 export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[]> {
-  const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
+  const [texts, others] = await Promise.all([englishTexts(), translationOf(language)?.lessons()]);
   return PATH.map((id) => {
     const text = texts.get(id) ?? '';
-    const head: LessonHead = { ...readLessonHead(listedFields(text), fileOf(id)), ...(hasTaskBlock(text) && { hasYourTurn: true }) };
+    // A built-in lesson's `part` is an ID, and no heading of an author's own.
+    const { ownPart: _ownPart, ...listed } = readLessonHead(listedFields(text), fileOf(id));
+    const head: LessonHead = { ...listed, ...(hasTaskBlock(text) && { hasYourTurn: true }) };
     const translation = others?.get(id);
     return translation === undefined ? head : translateHead(head, listedFields(translation), fileOf(id, language));
   });
@@ -37,12 +35,12 @@ export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[
 
 /** Returns a lesson's file as it's written. */
 export async function lessonFileText(id: string, language: string): Promise<string> {
-  return (await translations[language]?.())?.get(id) ?? (await englishTexts()).get(id) ?? '';
+  return (await translationOf(language)?.lessons())?.get(id) ?? (await englishTexts()).get(id) ?? '';
 }
 
 /** Loads a lesson for a seed and a Kubernetes release. Returns undefined for an unknown ID. */
 export async function lessonOf(id: string, language = 'en', seed = 0, release?: string): Promise<Lesson | undefined> {
-  const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
+  const [texts, others] = await Promise.all([englishTexts(), translationOf(language)?.lessons()]);
   const text = texts.get(id);
   if (text === undefined) return undefined;
   const written = readLesson(textForRelease(text, id, release), fileOf(id), seed);

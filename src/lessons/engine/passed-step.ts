@@ -6,6 +6,9 @@ import { shownIn } from './values.ts';
 
 type TextOf = (template: Template) => string | undefined;
 
+/** What a passed step's record has for a value that couldn't be evaluated. */
+export const MISSING_VALUE = '…';
+
 /** Marks a step as skipped, and removes the answers that its solution gave. */
 export const skipped = ({ answer: _answer, isDisturbed: _isDisturbed, ...played }: PassedStep): PassedStep => ({
   ...played,
@@ -35,5 +38,5 @@ export const passedStepOf = (
   ),
   checks: step.checks.map(({ id }) => id),
   seconds: Math.round(seconds),
-  shown: Object.fromEntries(shownIn(step).map((value) => [value.text, textOf([value]) ?? '…'])),
+  shown: Object.fromEntries(shownIn(step).map((value) => [value.text, textOf([value]) ?? MISSING_VALUE])),
 });

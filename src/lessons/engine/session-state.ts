@@ -67,6 +67,8 @@ export interface SessionOptions {
   readonly lesson: Lesson;
   /** The value of `seed` in the lesson's expressions. The default is 0. */
   readonly seed?: number;
+  /** Whether to take no snapshots, because the session never goes back. */
+  readonly isOneWay?: boolean;
   /** Called after each state change. `check` is the ID of a check that has just passed. */
   readonly onChange: (check?: string) => void;
   /** Runs `callback` after a short delay, so that many changes cause only one evaluation. */

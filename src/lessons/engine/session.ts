@@ -327,7 +327,7 @@ export class LessonSession {
     this.life.send('STEP_OPENED');
     this.#followVisitors();
     this.coach.begin(this.#passed.length, this.#step, isFresh);
-    if (this.#step) this.#snapshots.takeBeforeStep(this.#mark());
+    if (this.#step && !this.#options.isOneWay) this.#snapshots.takeBeforeStep(this.#mark());
     this.#scheduleEvaluation();
   }
 
@@ -512,7 +512,7 @@ export class LessonSession {
     this.life.send('PRESS');
     this.#options.onChange();
     try {
-      if (!this.life.isBeginning) this.#snapshots.takeBeforeButton(mark);
+      if (!this.life.isBeginning && !this.#options.isOneWay) this.#snapshots.takeBeforeButton(mark);
       await this.play(act.plays, 'lesson');
       if (isSameStep()) this.life.send('ACTION_DONE');
     } catch (error) {

@@ -4,6 +4,7 @@
  */
 import type { cri, nodeInside } from '#contracts';
 import { RpcError, serveRpc, type Kernel, type Process, type Program, type RpcClient, type RpcService, type RpcStream } from '#host';
+import { CONTAINERD_VERSION } from '#releases';
 import { resolvePath } from '#shell';
 import { declareFlags, errorMessage, parseFlags } from '#stdlib';
 import type { Catalog } from '#containerd/oci';
@@ -210,7 +211,7 @@ function criService(process: Process, kernel: Kernel, catalog: Catalog, cni: Cni
 const VERSION: VersionResponse = Object.freeze({
   version: '0.1.0',
   runtimeName: 'containerd',
-  runtimeVersion: 'v2.1.1',
+  runtimeVersion: `v${CONTAINERD_VERSION}`,
   runtimeApiVersion: 'v1',
 });
 

@@ -9,7 +9,7 @@ interface RecordLookup {
   container(id: string): ContainerRecord | undefined;
 }
 
-type Attributes = Record<string, string>;
+type Attributes = Record<string, string | number>;
 
 const ofPod = (metadata: SandboxRecord['config']['metadata'] | undefined): Attributes =>
   metadata ? { 'k8s.pod.uid': metadata.uid, 'k8s.pod.name': metadata.name, 'k8s.namespace.name': metadata.namespace } : {};
@@ -26,6 +26,7 @@ const tracedMethods = (known: RecordLookup): Readonly<Record<string, (request: n
     return {
       ...ofPod(record && known.sandbox(record.podSandboxId)?.config.metadata),
       'k8s.container.name': record?.config.metadata.name ?? '',
+      'k8s.container.restart_count': record?.config.metadata.attempt ?? 0,
     };
   },
   'Image/PullImage': ({ image }: { readonly image: string }) => ({ 'container.image.name': image }),

@@ -1,4 +1,4 @@
-/** One container inside its shim: its root file system, main process, log, attached clients and exec sessions. */
+/** One container inside its shim: its root file system, main process and log. task-sessions.ts serves its clients. */
 import {
   cleanPath,
   MACHINE_PROCESSES,
@@ -23,7 +23,6 @@ import { openContainerLog, throttledOutput } from './container-log.ts';
 import type { CriMount, ExecMessage, ExecRequest } from './cri-types.ts';
 import { customImageOf, imageFiles, type ImageOrigin } from './image-origin.ts';
 import { procMounts } from './proc-files.ts';
-import { idFrom } from './records.ts';
 import {
   ExecError,
   findExecutable,
@@ -37,7 +36,8 @@ import {
 } from './root-filesystem.ts';
 import { startRefusal } from './refused-start.ts';
 import { resuming, withOrphans } from './resumed-command.ts';
-import { createStreams, NO_STREAMS, pump, takeInput } from './task-streams.ts';
+import { AttachedClients, runExec } from './task-sessions.ts';
+import { createStreams, NO_STREAMS, pump } from './task-streams.ts';
 import type { CreateTaskRequest, TaskState, TaskExecRequest, UpdateTaskRequest } from './task.ts';
 import { confine } from './confinement.ts';
 
@@ -62,15 +62,9 @@ export interface ShimTask {
   attach(request: ExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void>;
 }
 
-type Listener = (stream: 'stdout' | 'stderr', chunk: Uint8Array) => void;
-
 const CREATE_FAILED =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ';
-const execFailed = (id: string, message: string): string =>
-  `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${message}: unknown`;
 
-/** How long a command with a terminal waits for the client's window size before it starts. */
-const SIZE_WAIT_MS = 100;
 /** The exit code after an OOM kill. It's reported even if the program exits before the signal arrives. */
 const KILLED_EXIT_CODE = 137;
 /** The baseline CPU and memory usage of a container whose image declares none. */
@@ -177,10 +171,10 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
     { readOnly: security.readOnlyRootFilesystem === true, name: request.containerId, layer: saved?.layers[0] },
   );
   const env = environmentFor(request, resolved, home);
-  const listeners = new Set<Listener>();
   let child: Child | undefined;
   let wasKilled = false;
   const main = context.isInPod && request.containerId === request.sandboxId ? NO_STREAMS : createStreams(request, () => child);
+  const attached = new AttachedClients(process, request, main);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const report = (resumeProblem: string): void => {
     state = { ...state, resumeProblem };
@@ -245,7 +239,7 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
         throttledOutput(reader, clock, () => child?.state !== 'dead'),
         (chunk) => {
           lines?.write(chunk);
-          for (const listener of listeners) listener(name, chunk);
+          attached.write(name, chunk);
         },
       ).then(() => lines?.end());
     });
@@ -282,92 +276,14 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
       // If this cluster is autosaved, force a save before the exit is reported, so that a finished command isn't rerun after a resume.
       if (!wasKilled) process.checkpoint.noteWrite();
       onChange(state);
-      for (const end of ends.splice(0)) end();
+      attached.end();
     });
     return pid;
   };
-  const ends: (() => void)[] = [];
 
-  const exec = async (wanted: TaskExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void> => {
-    if (state.state !== 'running')
-      throw new RpcError(
-        'FailedPrecondition',
-        `failed to exec in container: failed to load task: no running task found: task ${request.containerId} not found: not found`,
-      );
-    let executable;
-    try {
-      executable = executableOf(wanted.command, false);
-    } catch (error) {
-      if (error instanceof ExecError) throw new RpcError('Unknown', execFailed(idFrom(process.random.bytes(32)), error.message));
-      throw error;
-    }
-    const { stdio, pty, input, outputs } = createStreams(wanted, () => started);
-    let onSize = (): void => undefined;
-    const sized = pty && Promise.race([new Promise<void>((resolve) => (onSize = resolve)), clock.sleep(SIZE_WAIT_MS)]);
-    const { program } = executable;
-    const started: Child = process.spawn(sized ? (own) => sized.then(own.yield).then(() => program(own)) : program, {
-      ...spawnOptions,
-      controlGroup,
-      env: wanted.tty ? { ...env, TERM: 'xterm' } : env,
-      isUser: wanted.isUser === true,
-      progress: wanted.hook && progress.child(wanted.hook),
-      name: baseName(executable.argv[0]!),
-      argv: executable.argv.slice(1),
-      ...stdio,
-    });
-    const pumps = outputs.map(([name, { reader }]) =>
-      pump(reader, (chunk) => stream.send(name === 'stdout' ? { stdout: chunk } : { stderr: chunk })),
-    );
-    // A disconnect kills the command, but the end of input doesn't.
-    takeInput(stream, async (message) => {
-      if ('stdin' in message) await input?.write(message.stdin);
-      else if ('stdinEnd' in message) input?.close();
-      else if ('resize' in message) pty?.resize(message.resize);
-      onSize();
-    }).then(
-      () => input?.close(),
-      () => {
-        pty?.hangUp();
-        started.kill('KILL');
-      },
-    );
-    const status = await started.exit;
-    for (const [, { writer }] of outputs) writer.close();
-    await Promise.all(pumps);
-    await stream.send({ exitCode: status.code });
-  };
-
-  const attach = async (wanted: ExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void> => {
-    if (state.state !== 'running')
-      throw new RpcError(
-        'FailedPrecondition',
-        `container is in ${state.state === 'created' ? 'CONTAINER_CREATED' : 'CONTAINER_EXITED'} state`,
-      );
-    const listener: Listener = (name, chunk) => {
-      if (name === 'stdout' ? wanted.stdout : wanted.stderr)
-        stream.send(name === 'stdout' ? { stdout: chunk } : { stderr: chunk }).catch(() => listeners.delete(listener));
-    };
-    listeners.add(listener);
-    const ended = new Promise<void>((resolve) => ends.push(resolve));
-    let detach: () => void = () => undefined;
-    const detached = new Promise<void>((resolve) => (detach = resolve));
-    const gone = takeInput(stream, async (message) => {
-      if ('stdin' in message && wanted.stdin) await main.input?.write(message.stdin);
-      else if ('resize' in message) main.pty?.resize(message.resize);
-      else if (!('stdinEnd' in message) || !wanted.stdin) return;
-      // The end of input detaches the client. With stdinOnce and no TTY, it closes the container's stdin instead, and output keeps flowing.
-      else if (request.stdinOnce && !wanted.tty) main.input?.close();
-      else detach();
-    });
-    // If the client only closes its sending side, wait for the container to exit. If it disconnects, return right away.
-    const left = gone.then(
-      () => ended,
-      (error: unknown) => process.telemetry.log('info', `attach ended: ${String(error)}`),
-    );
-    await Promise.race([ended, left, detached]);
-    listeners.delete(listener);
-  };
-
+  const exec: ShimTask['exec'] = (wanted, stream) =>
+    runExec({ process, state, spawnOptions, controlGroup, progress, find: (argv) => executableOf(argv, false) }, wanted, stream);
+  const attach: ShimTask['attach'] = (wanted, stream) => attached.serve(state, wanted, stream);
   const layers = (): unknown[] =>
     state.state === 'stopped' ? [] : [root, ...volumes.map(({ files }) => files)].map((each) => each.saveLayer());
   const resume = (): void => {

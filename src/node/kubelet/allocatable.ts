@@ -2,6 +2,7 @@
 import { maybeParseQuantity, milliValue, quantityValue } from '#apimachinery';
 import type { MachineFacts } from '#host';
 import { tryParseDuration } from '#stdlib';
+import { EVICTION_HARD } from './configuration-defaults.ts';
 import type { Shortage, Threshold } from './eviction/thresholds.ts';
 import type { NodeFacts } from './field-values.ts';
 import type { ConfigurationFile } from './flag-fields.ts';
@@ -9,13 +10,14 @@ import type { ConfigurationFile } from './flag-fields.ts';
 type Capacity = Pick<MachineFacts, 'cpus' | 'memoryBytes' | 'storageBytes'>;
 type Warn = (message: string) => void;
 
-const DEFAULT_HARD = Object.freeze({ 'memory.available': '100Mi', 'nodefs.available': '10%', 'imagefs.available': '15%' });
 /** The resource that each eviction signal measures. nodefs and imagefs are the same, because the node has only one file system. */
 const SHORTAGES: Readonly<Record<string, Shortage>> = {
   'memory.available': 'memory',
   'nodefs.available': 'ephemeral-storage',
   'imagefs.available': 'ephemeral-storage',
 };
+/** The default thresholds of the signals that the lab measures. */
+const DEFAULT_HARD = Object.freeze(Object.fromEntries(Object.keys(SHORTAGES).map((signal) => [signal, EVICTION_HARD[signal]!])));
 const UNMEASURED_SIGNALS = /^((node|image|container)fs\.inodesFree|(containerfs|pid|allocatableMemory)\.available)$/;
 const BAD_QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 

@@ -10,6 +10,7 @@ import type { Files, MachineFacts } from '#host';
 import { errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { allocatableOf, thresholdsOf } from './allocatable.ts';
+import { DEFAULTS } from './configuration-defaults.ts';
 import { ignoredFields, typeProblem, unknownFields } from './configuration-fields.ts';
 import type { Threshold } from './eviction/thresholds.ts';
 import type { NodeFacts } from './field-values.ts';
@@ -199,6 +200,15 @@ function durationMs(value: unknown, fallbackMs: number): number {
   return ms > 0 ? Math.max(ms, PERIOD_MIN_MS) : fallbackMs;
 }
 
+type Period = Extract<keyof typeof DEFAULTS, `${string}${'Frequency' | 'Period'}`>;
+const periodMs = (file: ConfigurationFile, name: Period): number => durationMs(file[name], parseDuration(DEFAULTS[name]));
+
+/** It defaults to the update frequency that is `written` in the file. The flag doesn't count, because flags are applied after the defaults. */
+function reportFrequencyMs(file: ConfigurationFile, written: ConfigurationFile): number {
+  const defaultMs = durationMs(written['nodeStatusUpdateFrequency'], parseDuration(DEFAULTS.nodeStatusReportFrequency));
+  return durationMs(file['nodeStatusReportFrequency'], defaultMs);
+}
+
 const textOf = (value: unknown, fallback: string): string => (typeof value === 'string' && value !== '' ? value : fallback);
 const numberOf = (value: unknown, fallback: number): number => (typeof value === 'number' && value !== 0 ? value : fallback);
 
@@ -290,27 +300,26 @@ export function readSettings(
     bootstrapKubeconfigPath: flags.get('bootstrap-kubeconfig') ?? '',
     staticPodPath: textOf(file['staticPodPath'], ''),
     staticPodUrl: textOf(file['staticPodURL'], ''),
-    httpCheckFrequencyMs: durationMs(file['httpCheckFrequency'], 20_000),
+    httpCheckFrequencyMs: periodMs(file, 'httpCheckFrequency'),
     configuration: file,
     clusterDns: clusterDnsOf(file, warn),
     clusterDomain: textOf(file['clusterDomain'], ''),
     runtimeEndpoint: textOf(file['containerRuntimeEndpoint'], DEFAULT_RUNTIME_ENDPOINT),
     criPort: CRI_PORT,
-    port: numberOf(file['port'], 10250),
-    healthzPort: file['healthzPort'] === 0 ? 0 : numberOf(file['healthzPort'], 10248),
+    port: numberOf(file['port'], DEFAULTS.port),
+    healthzPort: file['healthzPort'] === 0 ? 0 : numberOf(file['healthzPort'], DEFAULTS.healthzPort),
     readOnlyPort: numberOf(file['readOnlyPort'], 0),
     clientCaPath: textOf(file.authentication?.x509?.clientCAFile, ''),
     certificatePath: textOf(file['tlsCertFile'], '/var/lib/kubelet/pki/kubelet.crt'),
     keyPath: textOf(file['tlsPrivateKeyFile'], '/var/lib/kubelet/pki/kubelet.key'),
     allowedUnsafeSysctls: (file['allowedUnsafeSysctls'] as string[] | undefined) ?? [],
-    rateLimit: rateLimitOf(file['kubeAPIQPS'], file['kubeAPIBurst'], { qps: 50, burst: 100 }),
-    maxPods: Math.min(numberOf(file['maxPods'], 110), numberOf(file['podsPerCore'], Infinity) * machine.cpus),
-    nodeStatusUpdateFrequencyMs: durationMs(file['nodeStatusUpdateFrequency'], 10_000),
-    // The default is the file's update frequency. The flag doesn't count, because flags are applied after the defaults.
-    nodeStatusReportFrequencyMs: durationMs(file['nodeStatusReportFrequency'], durationMs(written['nodeStatusUpdateFrequency'], 300_000)),
-    leaseDurationSeconds: numberOf(file['nodeLeaseDurationSeconds'], 40),
-    syncFrequencyMs: durationMs(file['syncFrequency'], 60_000),
-    fileCheckFrequencyMs: durationMs(file['fileCheckFrequency'], 20_000),
+    rateLimit: rateLimitOf(file['kubeAPIQPS'], file['kubeAPIBurst'], { qps: DEFAULTS.kubeAPIQPS, burst: DEFAULTS.kubeAPIBurst }),
+    maxPods: Math.min(numberOf(file['maxPods'], DEFAULTS.maxPods), numberOf(file['podsPerCore'], Infinity) * machine.cpus),
+    nodeStatusUpdateFrequencyMs: periodMs(file, 'nodeStatusUpdateFrequency'),
+    nodeStatusReportFrequencyMs: reportFrequencyMs(file, written),
+    leaseDurationSeconds: numberOf(file['nodeLeaseDurationSeconds'], DEFAULTS.nodeLeaseDurationSeconds),
+    syncFrequencyMs: periodMs(file, 'syncFrequency'),
+    fileCheckFrequencyMs: periodMs(file, 'fileCheckFrequency'),
     nodeLabels: nodeLabelsOf(flags),
     taints: (file['registerWithTaints'] as KubeletSettings['taints'] | undefined) ?? [],
     hasCloudProvider: flags.get('cloud-provider') === 'external',
@@ -321,15 +330,15 @@ export function readSettings(
     hasGivenCertificate: Boolean(file['tlsCertFile'] || file['tlsPrivateKeyFile']),
     cgroupDriver,
     failsWithSwap: file['failSwapOn'] !== false,
-    resolvConfPath: (file['resolvConf'] as string | undefined) ?? '/etc/resolv.conf',
+    resolvConfPath: (file['resolvConf'] as string | undefined) ?? DEFAULTS.resolvConf,
     hasServer: file['enableServer'] !== false,
-    address: textOf(file['address'], '0.0.0.0').replace(/^::$/, '0.0.0.0'),
-    healthzAddress: textOf(file['healthzBindAddress'], '127.0.0.1'),
+    address: textOf(file['address'], DEFAULTS.address).replace(/^::$/, '0.0.0.0'),
+    healthzAddress: textOf(file['healthzBindAddress'], DEFAULTS.healthzBindAddress),
     allowsAnonymous: file.authentication?.anonymous?.enabled === true,
     acceptsTokens: file.authentication?.webhook?.enabled !== false,
-    authorizationMode: textOf(file.authorization?.mode, 'Webhook'),
+    authorizationMode: textOf(file.authorization?.mode, DEFAULTS.authorization.mode),
     thresholds,
-    pressureTransitionMs: durationMs(file['evictionPressureTransitionPeriod'], 300_000),
+    pressureTransitionMs: periodMs(file, 'evictionPressureTransitionPeriod'),
     allocatable: allocatableOf(file, machine, thresholds, warn),
   };
 }

@@ -2,15 +2,16 @@
  * Registers the Node, and renews its Lease every 10 s (KEP-589). It checks the node's status every 10 s, and reports it if it has changed,
  * or otherwise every 5 min.
  */
-import type { Lease, Node } from '#api';
-import { findCondition, formatMicroTime, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
+import type { Node } from '#api';
+import { findCondition, isAlreadyExists, isConflict, StatusError } from '#apimachinery';
 import { RequestError, resources } from '#client';
-import type { cri } from '#contracts';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
 import { provideCsiNode } from './csi-node.ts';
-import { differsBeyondHeartbeat, initialNode, networkProblemOf, nodeStatusOf, type NodeObservation } from './node-status.ts';
+import { HEARTBEAT_LIMITS, NodeLease } from './node-lease.ts';
+import { differsBeyondHeartbeat, initialNode, nodeStatusOf, type NodeObservation } from './node-status.ts';
+import { RuntimeMonitor } from './runtime-monitor.ts';
 
 export interface NodeReporter {
   /** Runs until the process ends. */
@@ -24,11 +25,8 @@ export interface NodeReporter {
   observe(): Promise<NodeObservation>;
 }
 
-const LEASE_NAMESPACE = 'kube-node-lease';
 /** How long a resumed kubelet waits before its first report. Its status hasn't changed, so it lets the control plane start first. */
 const RESUME_DELAY_MS = 500;
-/** A heartbeat gives up after one period, so that a silent API server shows in the log before the node turns NotReady. */
-const HEARTBEAT_LIMITS = { timeoutMs: 10_000 } as const;
 const REGISTER_RETRY_MAX_MS = 7_000;
 /**
  * How often the runtime's status is checked (the kubelet's updateRuntimeUp). Checks are more frequent until the network is first ready, so
@@ -36,8 +34,6 @@ const REGISTER_RETRY_MAX_MS = 7_000;
  */
 const RUNTIME_CHECK_MS = 5_000;
 const FIRST_RUNTIME_CHECK_MS = 500;
-/** How long the runtime may be unresponsive before it counts as down. That leaves it time to restart (maxWaitForContainerRuntime). */
-const RUNTIME_UNRESPONSIVE_MAX_MS = 30_000;
 const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
   ['MemoryPressure', 'False', 'NodeHasSufficientMemory'],
   ['MemoryPressure', 'True', 'NodeHasInsufficientMemory'],
@@ -58,16 +54,16 @@ export function createNodeReporter(
   pressures: () => readonly string[],
   volumesInUse: () => string[],
 ): NodeReporter {
-  const { process, settings, cri, heartbeatClient: client, recorder } = context;
+  const { process, settings, heartbeatClient: client, recorder } = context;
   const { clock, telemetry } = process;
   const facts = process.kernel!.facts;
   const { nodeName } = settings;
-  let answer: { readonly status: cri.StatusResponse; readonly atMs: number } | undefined;
+  const runtime = new RuntimeMonitor(context, onNetworkReady, pressures);
   let uid: string | undefined;
   let lastReportMs = -Infinity;
   const recorded = new Map<string, string>();
-  const save = () => uid && { uid, lastReportMs, reportedWallMs, recorded: [...recorded] };
   let reportedWallMs = 0;
+  const save = () => uid && { uid, lastReportMs, reportedWallMs, recorded: [...recorded] };
   const saved = process.checkpoint.keep('node', save) || undefined;
   if (saved) {
     ({ uid, reportedWallMs } = saved);
@@ -78,36 +74,6 @@ export function createNodeReporter(
   }
   const nodeSubject = { reference: { kind: 'Node', name: nodeName, uid: nodeName, apiVersion: 'v1' } };
 
-  /** The runtime's last reported status, or undefined while it counts as down. */
-  const lastRuntime = (): cri.StatusResponse | undefined =>
-    answer && clock.monotonicMs() - answer.atMs < RUNTIME_UNRESPONSIVE_MAX_MS ? answer.status : undefined;
-  const isNetworkReady = (): boolean => {
-    const runtime = lastRuntime();
-    return runtime !== undefined && networkProblemOf(runtime) === undefined;
-  };
-  const checkRuntime = async (): Promise<void> => {
-    const wasReady = isNetworkReady();
-    answer = { status: await cri.status(), atMs: clock.monotonicMs() };
-    if (!wasReady && isNetworkReady()) onNetworkReady();
-  };
-  const observe = async (): Promise<NodeObservation> => {
-    try {
-      await checkRuntime();
-      const [version, images] = await Promise.all([cri.version(), cri.listImages()]);
-      const runtime = lastRuntime();
-      return { nowMs: clock.wallMs(), runtime, runtimeVersion: version.runtimeVersion.replace(/^v/, ''), images, pressures: pressures() };
-    } catch (error) {
-      telemetry.log('error', `Container runtime sanity check failed: ${rpcText(error)}`);
-      return {
-        nowMs: clock.wallMs(),
-        runtime: lastRuntime(),
-        runtimeVersion: 'Unknown',
-        runtimeError: error,
-        images: [],
-        pressures: pressures(),
-      };
-    }
-  };
   const recordTransitions = (node: Pick<Node, 'status'>): void => {
     for (const [type, status, reason] of TRANSITION_EVENTS) {
       if (findCondition(node.status?.conditions, type)?.status !== status || recorded.get(type) === status) continue;
@@ -129,7 +95,7 @@ export function createNodeReporter(
   };
   const register = async (onForbidden: () => void): Promise<void> => {
     for (let delayMs = 200; ; delayMs = Math.min(delayMs * 2, REGISTER_RETRY_MAX_MS)) {
-      const observation = await observe();
+      const observation = await runtime.observe();
       const node = initialNode(settings, nodeStatusOf(facts, settings, observation, undefined));
       try {
         let known: Node;
@@ -166,7 +132,7 @@ export function createNodeReporter(
   };
   /** Like the real kubelet, it first uses a cached Node, and reads the one in etcd only if that turns out to be stale. */
   const report = async (): Promise<void> => {
-    const observation = await observe();
+    const observation = await runtime.observe();
     try {
       await reportIfNeeded(
         await client!.get(resources.nodes, nodeName, undefined, { resourceVersion: '0', ...HEARTBEAT_LIMITS }),
@@ -175,32 +141,6 @@ export function createNodeReporter(
     } catch (error) {
       if (!isConflict(error)) throw error;
       await reportIfNeeded(await client!.get(resources.nodes, nodeName, undefined, HEARTBEAT_LIMITS), observation);
-    }
-  };
-  /** The Lease from the last successful update, which saves a GET before the next one. */
-  let latest: Lease | undefined;
-  const renew = async (): Promise<void> => {
-    const spec = {
-      holderIdentity: nodeName,
-      leaseDurationSeconds: settings.leaseDurationSeconds,
-      renewTime: formatMicroTime(clock.wallMs()),
-    };
-    const written = latest;
-    latest = undefined;
-    try {
-      const lease = written ?? (await client!.get(resources.leases, nodeName, LEASE_NAMESPACE, HEARTBEAT_LIMITS));
-      latest = await client!.update(resources.leases, { ...lease, spec: { ...lease.spec, ...spec } }, HEARTBEAT_LIMITS);
-    } catch (error) {
-      if (written && isConflict(error)) return renew();
-      if (!(error instanceof StatusError) || !isNotFound(error)) throw error;
-      const owner = uid ? { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid }] } : {};
-      const lease: Lease = {
-        apiVersion: 'coordination.k8s.io/v1',
-        kind: 'Lease',
-        metadata: { name: nodeName, namespace: LEASE_NAMESPACE, ...owner },
-        spec,
-      };
-      await client!.create(resources.leases, lease);
     }
   };
   /**
@@ -222,15 +162,15 @@ export function createNodeReporter(
   /** Polls the runtime more often than the status is reported, so that pods start as soon as possible. A change is reported immediately. */
   const watchRuntime = async (): Promise<never> => {
     let wasEverReady = false;
-    let before = JSON.stringify(lastRuntime());
+    let before = JSON.stringify(runtime.status);
     for (;;) {
       try {
-        await checkRuntime();
+        await runtime.check();
       } catch (error) {
         telemetry.log('error', `Container runtime sanity check failed: ${rpcText(error)}`);
       }
-      wasEverReady ||= isNetworkReady();
-      const now = JSON.stringify(lastRuntime());
+      wasEverReady ||= runtime.isNetworkReady;
+      const now = JSON.stringify(runtime.status);
       if (client && uid && before !== now) {
         await report().catch((error: unknown) => telemetry.log('error', `Error updating node status, will retry: ${errorMessage(error)}`));
       }
@@ -239,11 +179,8 @@ export function createNodeReporter(
     }
   };
   return {
-    observe,
-    networkProblem() {
-      const runtime = lastRuntime();
-      return runtime ? networkProblemOf(runtime) : 'container runtime is down';
-    },
+    observe: () => runtime.observe(),
+    networkProblem: () => runtime.networkProblem,
     nodeUid: () => uid,
     reportNow() {
       if (!client || !uid) return;
@@ -256,9 +193,10 @@ export function createNodeReporter(
       const run = async (): Promise<void> => {
         // Start renewing the Lease only after the Node that owns it is registered. If the kubelet isn't allowed to register, renew it
         // anyway.
+        const lease = new NodeLease(client, settings, clock, () => uid);
         let renewing: Promise<void> | undefined;
         const keepLease = (): void =>
-          void (renewing ??= repeat('Failed to update lease', (settings.leaseDurationSeconds * 1000) / 4, renew));
+          void (renewing ??= repeat('Failed to update lease', (settings.leaseDurationSeconds * 1000) / 4, () => lease.renew()));
         if (saved) await clock.sleep(RESUME_DELAY_MS);
         else if (settings.registersNode) await register(keepLease);
         keepLease();

@@ -93,6 +93,8 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       for (const pod of staticPods.values()) {
         // Only mirror one static pod per name, or two manifests with the same name would replace each other's mirror forever.
         if (staticByName(fullName(pod)) !== pod) continue;
+        // An edited manifest's mirror changes only after the old pod has ended. `kubeadm upgrade` relies on that.
+        if (!staticWorkerNames.has(pod.metadata.uid!)) continue;
         await mirrors.ensure(pod, lister?.get(fullName(pod)));
         statuses.reconcile(pod.metadata.uid!);
       }
@@ -198,8 +200,9 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     },
     ended(uid) {
       mayHaveOrphans = true;
-      staticWorkerNames.delete(uid);
+      const wasStatic = staticWorkerNames.delete(uid);
       for (const pod of staticPods.values()) if (!staticWorkerNames.has(pod.metadata.uid!)) startStatic(pod);
+      if (wasStatic) void syncMirrors();
       const again = byUid.get(uid);
       if (again && again.metadata.deletionTimestamp === undefined) workers.update(again);
     },

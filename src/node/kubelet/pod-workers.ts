@@ -52,13 +52,19 @@ export interface PodWorkers {
   has(uid: string): boolean;
 }
 
+/** In every state but `idle`, exactly one call of `work` is in progress. */
+type Activity =
+  | 'idle'
+  | 'syncing'
+  /** The runtime has reported a container start during this sync. */
+  | 'saw-start'
+  /** Something has changed during this sync, so another one follows. */
+  | 'outdated';
+
 interface Worker {
   readonly record: PodRecord;
   graceSeconds: number | undefined;
-  isWorking: boolean;
-  isDirty: boolean;
-  /** Whether the runtime has reported a container start during the current sync. */
-  hasSeenStart?: boolean;
+  activity: Activity;
   stopTimer: Stop;
 }
 
@@ -74,6 +80,41 @@ async function reportWhileStopping({ context, report }: PodWorkersOptions, recor
   }
 }
 
+const graceOf = (worker: Worker): number => worker.graceSeconds ?? gracePeriodOf(worker.record.pod);
+
+/** Whether a sync that has just ended must be repeated. A container's start needs none if this sync has made the pod ready. */
+function needsAnotherSync({ activity, record }: Worker, wasPending: boolean): boolean {
+  const hasBecomeReady = wasPending && record.lifecycle.state === 'running.ready';
+  return activity === 'outdated' || (activity === 'saw-start' && !hasBecomeReady);
+}
+
+/** Stops the sandbox and any running containers of a finished pod. The containers are kept for their logs until the pod is deleted. */
+async function stopFinishedPod(options: PodWorkersOptions, worker: Worker, uid: string): Promise<void> {
+  const { context } = options;
+  const runtime = await context.cri.pod(uid);
+  worker.record.lifecycle.observe(worker.record.pod, runtime);
+  if (runtime && runtime.sandboxes.some((sandbox) => sandbox.state === 'SANDBOX_READY')) await killPod(context, worker.record, runtime, 0);
+  options.report(worker.record, await context.cri.pod(uid));
+  options.onFinished(uid);
+}
+
+/** Applies a shortened grace period at once to containers that are already being stopped. */
+function shortenGracePeriod(context: KubeletContext, worker: Worker): void {
+  const { lifecycle } = worker.record;
+  if (lifecycle.state !== 'terminating' || !lifecycle.isStoppingContainers) return;
+  const seconds = graceOf(worker);
+  void context.cri
+    .pod(worker.record.pod.metadata.uid!)
+    .then((runtime) =>
+      Promise.all(
+        (runtime?.containers ?? [])
+          .filter((status) => status.state === 'CONTAINER_RUNNING')
+          .map((status) => context.cri.stopContainer(status.id, seconds)),
+      ),
+    )
+    .catch((error: unknown) => context.process.telemetry.log('error', `cannot shorten the grace period: ${String(error)}`));
+}
+
 export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
   const { context } = options;
   const { clock, telemetry } = context.process;
@@ -87,7 +128,6 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       ...[...workers].map(([uid, { record }]) => [uid, JSON.stringify(savePodRecord(record))] as const),
     ]),
   );
-  const graceOf = (worker: Worker): number => worker.graceSeconds ?? gracePeriodOf(worker.record.pod);
 
   const terminate = async (worker: Worker, uid: string): Promise<void> => {
     const { record } = worker;
@@ -102,28 +142,18 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     options.onEnded(uid);
   };
 
-  /** Stops the sandbox and any running containers of a finished pod. The containers are kept for their logs until the pod is deleted. */
-  const stopFinishedPod = async (worker: Worker, uid: string): Promise<void> => {
-    const runtime = await context.cri.pod(uid);
-    worker.record.lifecycle.observe(worker.record.pod, runtime);
-    if (runtime && runtime.sandboxes.some((sandbox) => sandbox.state === 'SANDBOX_READY'))
-      await killPod(context, worker.record, runtime, 0);
-    options.report(worker.record, await context.cri.pod(uid));
-    options.onFinished(uid);
-  };
-
   const work = async (uid: string, worker: Worker): Promise<void> => {
-    worker.isWorking = true;
     let retryMs: number | undefined;
-    while (worker.isDirty && workers.get(uid) === worker) {
-      worker.isDirty = worker.hasSeenStart = false;
+    let isDue = true;
+    while (isDue && workers.get(uid) === worker) {
+      worker.activity = 'syncing';
       worker.stopTimer();
       const { lifecycle } = worker.record;
       const wasPending = lifecycle.state.startsWith('pending.');
       try {
         if (lifecycle.isActive) retryMs = await options.sync(worker.record);
         else if (lifecycle.state === 'terminating') await terminate(worker, uid);
-        else await stopFinishedPod(worker, uid);
+        else await stopFinishedPod(options, worker, uid);
       } catch (error) {
         // The sync failed because the runtime was unreachable, or a token request couldn't reach the API server. Retry later.
         const text = errorMessage(error);
@@ -131,17 +161,17 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         if (!(error instanceof RpcError)) telemetry.log('error', `unexpected: ${error instanceof Error ? (error.stack ?? text) : text}`);
         retryMs = RUNTIME_RETRY_MS;
       }
-      worker.isDirty ||= worker.hasSeenStart && !(wasPending && lifecycle.state === 'running.ready');
+      isDue = needsAnotherSync(worker, wasPending);
     }
-    worker.isWorking = false;
+    worker.activity = 'idle';
     if (workers.get(uid) !== worker) return;
     worker.stopTimer = clock.after(retryMs ?? context.settings.syncFrequencyMs, () => wake(uid));
   };
   const wake = (uid: string): void => {
     const worker = workers.get(uid);
     if (!worker) return;
-    worker.isDirty = true;
-    if (!worker.isWorking) void work(uid, worker);
+    if (worker.activity === 'idle') void work(uid, worker);
+    else worker.activity = 'outdated';
   };
   const workerOf = (pod: Pod, isLeaving: boolean): Worker => {
     const uid = pod.metadata.uid!;
@@ -157,25 +187,9 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       listed.set(fullName(pod), lifecycle);
     }
     const record = { stopping: {}, ...saved, pod, lifecycle, waiting: new Map(saved?.waiting), retries: new Map(saved?.retries) };
-    const worker: Worker = { record, graceSeconds: undefined, isWorking: false, isDirty: false, stopTimer: () => undefined };
+    const worker: Worker = { record, graceSeconds: undefined, activity: 'idle', stopTimer: () => undefined };
     workers.set(uid, worker);
     return worker;
-  };
-  /** Applies a shortened grace period at once to containers that are already being stopped. */
-  const shortenGracePeriod = (worker: Worker): void => {
-    const { lifecycle } = worker.record;
-    if (lifecycle.state !== 'terminating' || !lifecycle.isStoppingContainers) return;
-    const seconds = graceOf(worker);
-    void context.cri
-      .pod(worker.record.pod.metadata.uid!)
-      .then((runtime) =>
-        Promise.all(
-          (runtime?.containers ?? [])
-            .filter((status) => status.state === 'CONTAINER_RUNNING')
-            .map((status) => context.cri.stopContainer(status.id, seconds)),
-        ),
-      )
-      .catch((error: unknown) => telemetry.log('error', `cannot shorten the grace period: ${String(error)}`));
   };
   return {
     update(pod) {
@@ -183,7 +197,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       const worker = workerOf(pod, isDeleted);
       const before = graceOf(worker);
       worker.record.pod = pod;
-      if (graceOf(worker) < before) shortenGracePeriod(worker);
+      if (graceOf(worker) < before) shortenGracePeriod(context, worker);
       if (isDeleted) worker.record.lifecycle.send({ type: 'TERMINATE' });
       wake(pod.metadata.uid!);
     },
@@ -195,7 +209,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       const worker = workerOf(pod, true);
       const before = graceOf(worker);
       if (graceSeconds !== undefined) worker.graceSeconds = graceSeconds;
-      if (graceOf(worker) < before) shortenGracePeriod(worker);
+      if (graceOf(worker) < before) shortenGracePeriod(context, worker);
       worker.record.lifecycle.send({ type: 'TERMINATE' });
       wake(pod.metadata.uid!);
     },
@@ -207,8 +221,8 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     },
     noteStart(uid) {
       const worker = workers.get(uid);
-      if (worker?.isWorking) worker.hasSeenStart = true;
-      else wake(uid);
+      if (worker?.activity === 'syncing') worker.activity = 'saw-start';
+      else if (worker?.activity === 'idle') wake(uid);
     },
     wakeAll() {
       for (const uid of workers.keys()) wake(uid);

@@ -19,6 +19,7 @@ export { withFileMethods } from './storage/files-view.ts';
 export {
   demandOrFillSpace,
   demandSpace,
+  spaceLimitError,
   diskSpace,
   FILE_SPACE_BYTES,
   PATH_LENGTH_MAX,
@@ -67,6 +68,7 @@ export type { DiskTotals } from './storage/disk-queue.ts';
 export * from './network/network-card.ts';
 export * from './network/network-stack.ts';
 export { algorithmOf, SIGNATURE_DIGESTS } from './crypto/signatures.ts';
+export { keyPairOf } from './crypto/key-pair.ts';
 export { isRsa } from './crypto/rsa.ts';
 export { createCrypto, fromPem, toPem } from './crypto/pure-crypto.ts';
 export { cleanPath, isWithin } from './storage/paths.ts';

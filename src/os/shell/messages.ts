@@ -28,7 +28,7 @@ export function fileErrorText(code: FileErrorCode): string {
  * Returns the reason that coreutils prints after the last colon. Anything but a file, network or pattern error is a bug, and is rethrown.
  */
 export function failureText(error: unknown): string {
-  if (error instanceof FileError) return TEXTS[error.code];
+  if (error instanceof FileError) return TEXTS[error.code] + error.note;
   if (error instanceof NetworkError || error instanceof PatternError) return error.message;
   throw error;
 }

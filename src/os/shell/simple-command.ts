@@ -141,7 +141,7 @@ async function runBuiltin({ name, run }: Builtin, args: readonly string[], shell
     return await run(args, shell);
   } catch (error) {
     if (error instanceof FileError) {
-      const message = `${error.code === 'ENOSPC' ? 'write error' : error.path}: ${fileErrorText(error.code)}`;
+      const message = `${error.code === 'ENOSPC' ? 'write error' : error.path}: ${fileErrorText(error.code)}${error.note}`;
       if (dialect === 'ash') await unlessUnwritable(shell.writer(2).write(`${shell.host.process.name}: ${message}\n`));
       else await shell.complain({ bash: message, dash: `${name}: I/O error` }, name);
       return 1;

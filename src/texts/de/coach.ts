@@ -151,7 +151,7 @@ export const coach: Catalogue['coach'] = {
   },
   tooEarly: {
     title: 'Der Button dieses Schritts kommt vor diesem Befehl',
-    text: 'Setze den Schritt zurück, und klicke zuerst auf den Button.',
+    text: 'Klicke auf den Button, und führe den Befehl dann noch einmal aus. Besteht der Schritt so nicht, setze ihn zurück.',
   },
   leftover: {
     title: 'Dein früherer Versuch ist im Weg',

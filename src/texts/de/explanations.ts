@@ -12,7 +12,7 @@ export const explanations: Catalogue['explanations'] = {
       'Führt die Controller aus, die die Cloud-API aufrufen. Sie erstellen Load Balancer und Routen, geben neuen Nodes Labels und löschen Nodes, deren Maschinen nicht mehr existieren.',
     'lab-cloud': 'Der simulierte Cloud-Provider, der nicht zu Kubernetes gehört. Er verwaltet Maschinen, Routen und Load Balancer.',
     'kube-controller-manager': 'Führt die Controller aus. Jeder ist ein Control Loop, der den Ist-Zustand an den Soll-Zustand angleicht.',
-    etcd: 'Der Key-Value-Store mit dem Zustand des Clusters. Nur API-Server sprechen mit ihm, und seine Member replizieren jeden Schreibvorgang.',
+    etcd: 'Der replizierte Key-Value-Store mit dem Zustand des Clusters. Als einzige Komponenten sprechen API-Server mit ihm.',
     kubelet:
       'Der Agent des Nodes. Das Kubelet beobachtet, welche Pods diesem Node zugewiesen sind, startet sie über die Container-Runtime und meldet ihren Status.',
     containerd: 'Die Container-Runtime. Sie lädt Images herunter und startet und stoppt Container für das Kubelet.',

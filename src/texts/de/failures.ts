@@ -259,5 +259,6 @@ export const failures: Catalogue['failures'] = {
       `Das Binding \`${name}\` nennt den ServiceAccount \`${account}\`, den es in \`${namespace}\` nicht gibt.`,
   },
   open: (name) => `${name} öffnen`,
+  showContainers: 'Container zeigen',
   withheld: 'Ursachen sind ausgeblendet, solange du sie vorhersagen oder finden sollst.',
 };

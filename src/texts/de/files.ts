@@ -1,5 +1,6 @@
 /** The German translation of ../en/files.ts. */
 import type { Catalogue } from '../catalogue.ts';
+import { decimal } from './decimal.ts';
 import { counted } from '../counted.ts';
 
 const into = (folder: string): string => (folder === '~' ? 'in dein Home-Verzeichnis' : `nach ${folder}`);
@@ -16,7 +17,7 @@ export const files: Catalogue['files'] = {
   notListed: (reason) => `Die Dateien konnten nicht aufgelistet werden: ${reason}`,
   showMore: (count) => `Mehr anzeigen (noch ${count})`,
   actionsFor: (name) => `Aktionen für ${name}`,
-  size: (amount, unit) => `${String(amount).replace('.', ',')} ${unit}`,
+  size: (amount, unit) => `${decimal(amount)} ${unit}`,
   link: 'Link',
   uploadFiles: 'Dateien hochladen',
   uploadFolder: 'Ordner hochladen',

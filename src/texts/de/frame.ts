@@ -29,6 +29,8 @@ export const frame: Catalogue['frame'] = {
   replays: { election: 'Aufzeichnung der Wahl', request: 'Aufzeichnung der Anfrage', beats: 'Weg des Befehls' },
   head: {
     skip: 'Zum Hauptinhalt springen',
+    course: 'Kurs',
+    backToCourse: 'Zurück zum Kurs',
     settings: 'Einstellungen',
     newCluster: 'Neuer Cluster',
     elsewhere: 'In einem anderen Tab geöffnet',

@@ -2,7 +2,7 @@
 import type { Definition, english } from '../en/glossary.ts';
 
 // prettier-ignore
-export const german: Readonly<Record<keyof typeof english, Definition>> = {
+export const translation: Readonly<Record<keyof typeof english, Definition>> = {
   'access-mode': [['Access Mode', 'Zugriffsmodus'], 'Wie sich ein Volume einbinden lässt. `ReadWriteOnce` heißt von einem Node zugleich, `ReadWriteMany` von mehreren.'],
   'add-on': [['Add-on'], 'Software, die den Cluster um eine Funktion wie DNS oder Monitoring erweitert. Sie läuft in gewöhnlichen Pods.'],
   'admission': [['Admission Control', 'Admission-Controller'], 'Die Phase, in der der API-Server ein Objekt ändern oder ablehnen kann: nach der Autorisierung und vor dem Speichern.'],

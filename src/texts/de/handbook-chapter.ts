@@ -2,7 +2,7 @@
 import type { Translated } from '../handbook-pages.ts';
 import type { english } from '../en/handbook-chapter.ts';
 
-export const german: Translated<typeof english> = {
+export const translation: Translated<typeof english> = {
   cluster: {
     title: 'Der Cluster',
     sections: {

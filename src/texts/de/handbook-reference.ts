@@ -2,7 +2,7 @@
 import type { Translated } from '../handbook-pages.ts';
 import type { english } from '../en/handbook-reference.ts';
 
-export const german: Translated<typeof english> = {
+export const translation: Translated<typeof english> = {
   kubectl: {
     title: 'kubectl',
     sections: {

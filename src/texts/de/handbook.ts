@@ -1,7 +1,7 @@
 /** The German translation of ../en/handbook.ts. */
 import type { english } from '../en/handbook.ts';
 
-export const german: typeof english = {
+export const translation: typeof english = {
   contents: 'Inhalt',
   glossary: 'Glossar',
   all: 'Alles auf einer Seite',
@@ -19,6 +19,7 @@ export const german: typeof english = {
   noResults: 'Prüfe die Schreibweise oder versuche ein kürzeres Wort.',
   unknown: 'Diese Seite gibt es im Handbuch nicht. Du siehst stattdessen die erste.',
   made: 'Dieses Handbuch hat ein Sprachmodell geschrieben. Es beschreibt Kubernetes 1.35.',
+  liveFigure: 'Live-Abbildung ausprobieren',
   labels: {
     write: '1. Schreiben',
     replicate: '2. Replizieren',

@@ -1,5 +1,5 @@
 /** The German catalog, by region of the page. */
-import type { Catalogue } from '../catalogue.ts';
+import type { Translation } from '../catalogue.ts';
 import { addons } from './addons.ts';
 import { address } from './address.ts';
 import { beats } from './beats.ts';
@@ -19,10 +19,12 @@ import { exam } from './exam.ts';
 import { explanations } from './explanations.ts';
 import { etcd } from './etcd.ts';
 import { failures } from './failures.ts';
+import { faultActions } from './fault-actions.ts';
 import { faults } from './faults.ts';
 import { dashboard } from './dashboard.ts';
 import { dashboardActions } from './dashboard-actions.ts';
 import { dashboardObjects } from './dashboard-objects.ts';
+import { figure } from './figure.ts';
 import { files } from './files.ts';
 import { frame } from './frame.ts';
 import { happenings } from './happenings.ts';
@@ -41,6 +43,7 @@ import { loadScene } from './load-scene.ts';
 import { nodeScene } from './node-scene.ts';
 import { offline } from './offline.ts';
 import { panel } from './panel.ts';
+import { panelTitles } from './panel-titles.ts';
 import { practice } from './practice.ts';
 import { replay } from './replay.ts';
 import { review } from './review.ts';
@@ -62,8 +65,33 @@ import { visitors } from './visitors.ts';
 import { without } from './without.ts';
 import { work } from './work.ts';
 import { workspace } from './workspace.ts';
+import type { translation as findings } from './findings.ts';
+import type { translation as glossary } from './glossary.ts';
+import type { translation as handbook } from './handbook.ts';
+import type { translation as handbookChapter } from './handbook-chapter.ts';
+import type { translation as handbookReference } from './handbook-reference.ts';
+import type { translation as incident } from './incident.ts';
+import type { translation as live } from './live.ts';
+import type { translation as quizQuestions } from './quiz-questions.ts';
+import type { translation as scenario } from './scenario.ts';
+import type { translation as scorm } from './scorm.ts';
+import type { translation as site } from './site.ts';
 
-export const de: Catalogue = {
+interface Bundled {
+  findings: typeof findings;
+  glossary: typeof glossary;
+  handbook: typeof handbook;
+  handbookChapter: typeof handbookChapter;
+  handbookReference: typeof handbookReference;
+  incident: typeof incident;
+  live: typeof live;
+  quizQuestions: typeof quizQuestions;
+  scenario: typeof scenario;
+  scorm: typeof scorm;
+  site: typeof site;
+}
+
+export const catalogue: Translation<Bundled> = {
   addons,
   address,
   beats,
@@ -83,10 +111,12 @@ export const de: Catalogue = {
   explanations,
   etcd,
   failures,
+  faultActions,
   faults,
   dashboard,
   dashboardActions,
   dashboardObjects,
+  figure,
   files,
   frame,
   happenings,
@@ -105,6 +135,7 @@ export const de: Catalogue = {
   nodeScene,
   offline,
   panel,
+  panelTitles,
   practice,
   replay,
   review,

@@ -23,7 +23,9 @@ const sentences: Sentences = {
       : `Der Zustand des Labs ließ sich nicht speichern: ${reason}`,
   'storage-has-room': () => 'Das Lab wartet nicht mehr auf Platz im Speicher des Browsers.',
   'no-quorum': ({ present, members, quorum }) =>
-    `Kein Quorum: ${present} von ${members} etcd-Membern sind eingeschaltet, nötig sind ${quorum}.`,
+    members === 1
+      ? 'Kein Quorum: Das einzige etcd-Member ist ausgeschaltet.'
+      : `Kein Quorum: ${present} von ${members} etcd-Membern ${present === 1 ? 'ist' : 'sind'} eingeschaltet, nötig sind ${quorum}.`,
   'no-snapshot': ({ id }) => `Es gibt keinen Snapshot mit der ID „${id}“.`,
   'snapshot-too-large': ({ mebibytes, count }) =>
     `Für diesen Snapshot ist kein Platz. Das Lab hält bis zu ${count} Snapshots in ${mebibytes} MiB Arbeitsspeicher. Lösche große Dateien oder benannte Snapshots.`,

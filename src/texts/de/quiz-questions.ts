@@ -1,7 +1,7 @@
 /** The German translation of ../en/quiz-questions.ts. */
 import type { english } from '../en/quiz-questions.ts';
 
-export const german: typeof english = {
+export const translation: typeof english = {
   clients: {
     ask: 'Wie verwalten `kubectl` und eine Web-UI einen Cluster?',
     choices: {

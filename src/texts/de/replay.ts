@@ -1,5 +1,6 @@
 /** The German translation of ../en/replay.ts. */
 import type { Catalogue } from '../catalogue.ts';
+import { decimal } from './decimal.ts';
 import { counted } from '../counted.ts';
 import { statusText } from '../en/replay.ts';
 
@@ -12,7 +13,6 @@ const words = (label: string, title: string, caption: string): { label: string; 
 });
 // eslint-disable-next-line no-restricted-globals -- the list is for the user, and no cluster depends on it
 const list = (names: readonly string[]): string => new Intl.ListFormat('de').format(names);
-const decimal = (number: number | string): string => String(number).replace('.', ',');
 const seconds = (ms: number): string => decimal(Number((ms / 1_000).toFixed(2)));
 const share = ({ agreed, voters, hasQuorum }: Tally): string => `${agreed} von ${voters}, ${hasQuorum ? 'ein Quorum' : 'noch kein Quorum'}`;
 

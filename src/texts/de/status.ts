@@ -9,7 +9,7 @@ const cordonedText = (names: readonly string[]): string => {
 
 export const status: Catalogue['status'] = {
   starts: 'Startet',
-  resumes: 'Wird fortgesetzt',
+  resumes: 'Wird geladen',
   works: 'Läuft',
   degraded: 'Eingeschränkt',
   worksWith: (faults) => `Läuft mit ${counted(faults, 'Störung', 'Störungen')}`,

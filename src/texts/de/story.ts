@@ -1,7 +1,7 @@
 /** The German translation of ../en/story.ts. */
 import type { Catalogue } from '../catalogue.ts';
+import { decimal } from './decimal.ts';
 
-const decimal = (number: number | string): string => String(number).replace('.', ',');
 const seconds = (ms: number): string => decimal((Math.max(0, ms) / 1_000).toFixed(1));
 const tooFew = (together: number, members: number, quorum: number): string =>
   `${together === 0 ? 'Kein Member' : `Nur ${together} von ${members} Membern`} ${together <= 1 ? 'ist' : 'sind'} verfügbar, das Quorum liegt bei ${quorum}. etcd kann weder einen Leader wählen noch schreiben, bis genug Member zurück sind.`;
@@ -32,6 +32,7 @@ export const story: Catalogue['story'] = {
     quorumBack: (together, members) =>
       `${together} von ${members} Membern sind wieder verfügbar. Das ist ein Quorum, also können sie einen Leader wählen.`,
     asks: (machine) => `Auf ${machine} läuft das Election-Timeout ab, und das Member bittet die anderen um ihre Stimmen.`,
+    asksToo: (first, machine) => `${first} hat nicht gewonnen, und auch auf ${machine} ist das Election-Timeout abgelaufen.`,
     elected: (machine, term, afterMs, together, members) =>
       `${machine} wird zum Leader für Term ${term} gewählt, ${seconds(afterMs)}\u00a0s nach dem Ausfall. ${together} von ${members} Membern sind ein Quorum: Schreiben funktioniert wieder, und keine committete Änderung geht verloren.`,
     backends: (healthy, all) =>
@@ -52,7 +53,7 @@ export const story: Catalogue['story'] = {
     waiting: 'Kein Leader',
     led: 'Der Cluster läuft weiter',
     returning: 'Wiederherstellung läuft',
-    over: 'Wiederhergestellt',
+    over: 'etcd ist wiederhergestellt',
   },
   steps: 'Ablauf des Failovers',
   replay: 'Wahl ansehen',

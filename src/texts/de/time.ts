@@ -1,5 +1,6 @@
 /** The German translation of ../en/time.ts. */
 import type { Catalogue } from '../catalogue.ts';
+import { decimal } from './decimal.ts';
 
 export const time: Catalogue['time'] = {
   title: 'Zeit',
@@ -9,10 +10,10 @@ export const time: Catalogue['time'] = {
   paused: 'Angehalten',
   pausedAt: (clock) => `Angehalten um ${clock}. Maschinen und Timeouts stehen still. Deine Eingaben laufen, sobald du fortsetzt.`,
   step: (length) => `Schritt ${length}`,
-  seconds: (ms) => `${String(ms / 1_000).replace('.', ',')} s`,
+  seconds: (ms) => `${decimal(ms / 1_000)} s`,
   speed: 'Tempo',
-  fastest: (rate) => `startet mit ${rate}`,
-  really: (rate) => `tatsächlich: ${rate}`,
+  fastest: (rate) => `startet mit ${decimal(rate)}`,
+  really: (rate) => `tatsächlich: ${decimal(rate)}`,
   slowDevice: 'Das Gerät ist ausgelastet, die Lab-Zeit läuft langsamer',
   waitsFor: (machines) => `wartet auf ${machines}`,
   menu: 'Tempo und Verlauf',

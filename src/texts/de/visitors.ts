@@ -87,7 +87,7 @@ export const visitors: Catalogue['visitors'] = {
     failing: 'gestört',
   },
   headline: {
-    onlyServes: (name) => `\`${name}\` bedient weiter Besucher, aber du kannst nichts ändern`,
+    onlyServes: (name) => `\`${name}\` bedient Besucher, aber du kannst nichts ändern`,
     partial: (name) => `Manche Aufrufe von \`${name}\` scheitern`,
     failing: (name) => `\`${name}\` bedient keine Besucher`,
     blocked: (name) => `Eine NetworkPolicy blockiert die Besucher von \`${name}\``,

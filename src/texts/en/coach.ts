@@ -148,7 +148,10 @@ export const english = {
     again: 'The cluster is ready now, so run the command again.',
     reset: 'If the checks don’t pass, reset the step. The command’s **Run** button waits for the right moment.',
   },
-  tooEarly: { title: 'This step’s button comes before that command', text: 'Reset the step, and click the button first.' },
+  tooEarly: {
+    title: 'This step’s button comes before that command',
+    text: 'Click the button, and then run the command again. If that doesn’t pass the step, reset it.',
+  },
   leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
   user: {
     title: '`--user` names a user, not a ServiceAccount',

@@ -12,7 +12,7 @@ export const english = {
       'Runs the controllers that call the cloud API. They create load balancers and routes, label new nodes, and delete nodes whose machines are gone.',
     'lab-cloud': 'The simulated cloud provider, which isn’t part of Kubernetes. It manages machines, routes and load balancers.',
     'kube-controller-manager': 'Runs the controllers. Each is a control loop that moves the current state toward the desired state.',
-    etcd: 'The key-value store that holds the cluster state. Only API servers talk to it, and its members replicate every write.',
+    etcd: 'The replicated key-value store for the cluster state. API servers are the only components that talk to it.',
     kubelet:
       'The node agent. It watches for pods assigned to this node, runs them through the container runtime, and reports their status.',
     containerd: 'The container runtime. It pulls images, and starts and stops containers for the kubelet.',

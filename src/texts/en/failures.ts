@@ -265,6 +265,7 @@ export const english = {
       `The binding \`${name}\` names the ServiceAccount \`${account}\`, which doesn’t exist in \`${namespace}\`.`,
   },
   open: (name: string) => `Open ${name}`,
+  showContainers: 'Show containers',
   withheld: 'Causes are hidden while it’s your turn to predict or find them.',
 };
 

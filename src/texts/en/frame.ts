@@ -29,6 +29,8 @@ export const english = {
   replays: { election: 'Election replay', request: 'Request replay', beats: 'Command replay' },
   head: {
     skip: 'Skip to main content',
+    course: 'Course',
+    backToCourse: 'Back to the course',
     settings: 'Settings',
     newCluster: 'New cluster',
     elsewhere: 'Open in another tab',

@@ -1,4 +1,5 @@
 /** The glossary in English. `src/ui/features/inspect/glossary/terms.ts` has each term's links. */
+import { withTranslations } from '../bundled.ts';
 
 /** A term's name and other forms of it, and then its definition. Plurals are found without being listed. */
 export type Definition = readonly [names: readonly [string, ...string[]], says: string];
@@ -125,3 +126,5 @@ export const english = {
   'worker-node': [['worker node'], 'A node that runs your applications. It doesn’t run control plane components.'],
   'workload': [['workload'], 'An application that runs on Kubernetes, in one or more pods.'],
 } satisfies Record<string, Definition>;
+
+export const GLOSSARY = withTranslations(english, import.meta.glob('../*/glossary.ts', { import: 'translation', eager: true }));

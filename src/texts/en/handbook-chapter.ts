@@ -1,4 +1,5 @@
 /** The handbook's chapter on the architecture of Kubernetes. `../handbook-reading.ts` has each section's links. */
+import { withTranslations } from '../bundled.ts';
 import type { PageTexts } from '../handbook-pages.ts';
 
 export const english = {
@@ -297,3 +298,8 @@ export const english = {
     },
   },
 } satisfies Record<string, PageTexts>;
+
+export const HANDBOOK_CHAPTER = withTranslations(
+  english,
+  import.meta.glob('../*/handbook-chapter.ts', { import: 'translation', eager: true }),
+);

@@ -1,4 +1,5 @@
 /** The handbook's reference pages: kubectl, and how to read the scenes. */
+import { withTranslations } from '../bundled.ts';
 import type { PageTexts } from '../handbook-pages.ts';
 
 export const english = {
@@ -107,3 +108,8 @@ export const english = {
     },
   },
 } satisfies Record<string, PageTexts>;
+
+export const HANDBOOK_REFERENCE = withTranslations(
+  english,
+  import.meta.glob('../*/handbook-reference.ts', { import: 'translation', eager: true }),
+);

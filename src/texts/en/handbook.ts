@@ -1,4 +1,5 @@
 /** The texts around the handbook's pages, and the labels of its diagrams. A line break in a label starts a new line. */
+import { withTranslations } from '../bundled.ts';
 
 export const english = {
   contents: 'Contents',
@@ -19,6 +20,7 @@ export const english = {
   noResults: 'Check the spelling, or try a shorter word.',
   unknown: 'That page doesn’t exist, so you’re seeing the handbook’s first page.',
   made: 'This handbook was written by a language model. It describes Kubernetes 1.35.',
+  liveFigure: 'Try the live figure',
   labels: { write: '1. Write', replicate: '2. Replicate', acknowledge: '3. Confirm', commit: 'leader: 4. Commit', respond: '5. Respond' },
   /** The figures' text alternatives. */
   figures: {
@@ -31,3 +33,5 @@ export const english = {
     raft: 'The API server sends a write to the etcd leader, which replicates it to two followers. One confirms it, so the leader commits it and responds.',
   },
 };
+
+export const HANDBOOK_TEXTS = withTranslations(english, import.meta.glob('../*/handbook.ts', { import: 'translation', eager: true }));

@@ -1,4 +1,4 @@
-/** The messages of the activity log and the time bar. Their arguments are plain data, so stored events can be shown in any language. */
+/** The messages of the activity log and the timeline. Their arguments are plain data, so stored events can be shown in any language. */
 import { defineTexts } from '../active-language.svelte.ts';
 import { english as states } from './states.ts';
 

@@ -1,4 +1,5 @@
 /** The quiz questions in English. `src/ui/features/course/quiz/questions.ts` has their order and their answers. */
+import { withTranslations } from '../bundled.ts';
 
 export const english = {
   clients: {
@@ -207,3 +208,5 @@ export const english = {
     why: 'The cloud controller manager calls the provider’s API for load balancers, routes, and nodes. Without such a controller, the external IP stays `<pending>`.',
   },
 };
+
+export const QUIZ_QUESTIONS = withTranslations(english, import.meta.glob('../*/quiz-questions.ts', { import: 'translation', eager: true }));

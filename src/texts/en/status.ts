@@ -9,7 +9,7 @@ const cordonedText = (names: readonly string[]): string => {
 
 export const english = {
   starts: 'Starting',
-  resumes: 'Resuming',
+  resumes: 'Loading',
   works: 'Healthy',
   degraded: 'Degraded',
   worksWith: (faults: number) => `Running with ${counted(faults, 'fault', 'faults')}`,

@@ -32,6 +32,7 @@ export const english = {
     quorumBack: (together: number, members: number) =>
       `${together} of ${members} members are available again. That's a quorum, so they can elect a leader.`,
     asks: (machine: string) => `The election timeout expires on ${machine}, so it requests the other members' votes.`,
+    asksToo: (first: string, machine: string) => `${first} hasn't won, and the election timeout has expired on ${machine} too.`,
     elected: (machine: string, term: number, afterMs: number, together: number, members: number) =>
       `${machine} is elected leader for term ${term}, ${seconds(afterMs)}\u00a0s after the failure. ${together} of ${members} members form a quorum, so writes resume and no committed write is lost.`,
     backends: (healthy: number, all: number) =>
@@ -48,7 +49,7 @@ export const english = {
   },
   seconds: (ms: number) => `${seconds(ms)} s`,
   sinceLoss: (ms: number) => `${seconds(ms)} s since the failure`,
-  heads: { noQuorum: 'No quorum', waiting: 'No leader', led: 'The cluster survived', returning: 'Recovering', over: 'Recovered' },
+  heads: { noQuorum: 'No quorum', waiting: 'No leader', led: 'The cluster survived', returning: 'Recovering', over: 'etcd has recovered' },
   steps: 'Failover timeline',
   replay: 'Replay the election',
   switchOn: (machine: string) => `Power on ${machine}`,

@@ -1,4 +1,4 @@
-/** The texts of the time bar and its recorded moments. */
+/** The texts of the timeline and its recorded moments. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

@@ -1,4 +1,4 @@
-/** Undo, the history on the time bar, named snapshots, and the offer to watch a boot. */
+/** Undo, the history on the timeline, named snapshots, and the offer to watch a boot. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

@@ -88,7 +88,7 @@ export const english = {
     failing: 'failing',
   },
   headline: {
-    onlyServes: (name: string) => `\`${name}\` keeps serving visitors, but you can’t change anything`,
+    onlyServes: (name: string) => `\`${name}\` is serving visitors, but you can’t change anything`,
     partial: (name: string) => `Some visits to \`${name}\` are failing`,
     failing: (name: string) => `\`${name}\` isn’t serving visitors`,
     blocked: (name: string) => `A NetworkPolicy is blocking visitors to \`${name}\``,

@@ -27,6 +27,9 @@ export class CommandError extends Error {
   }
 }
 
+/** A request to etcd has failed, and not the command's own input. */
+export class RequestError extends CommandError {}
+
 /** An error whose message is a complete log line, so it's printed without a prefix. */
 export class LoggedError extends CommandError {}
 

@@ -2,8 +2,9 @@
 import { createEtcdClient, type Credentials, type EtcdClient, type EtcdClientOptions } from '#etcd/client';
 import { FileError, PemError, resolvingNetwork, type Certificate, type Identity, type Process } from '#host';
 import { resolvePath } from '#shell';
-import type { Flags } from '#stdlib';
+import { ignoreFailure, type Flags } from '#stdlib';
 import { CommandError, EXIT } from './command.ts';
+import { failedCallLine } from './failure.ts';
 import { tracedClient } from './tracing.ts';
 
 /** The default for an endpoint without a port. */
@@ -85,7 +86,12 @@ export function clientsOf(
       clock,
       random: random.fork(`etcdctl/${name}`),
     };
-    const plain = createEtcdClient({ ...options, endpoints: targets.map(urlOf) });
+    const plain = createEtcdClient({
+      ...options,
+      endpoints: targets.map(urlOf),
+      onRefusal: (error, attempt) =>
+        void ignoreFailure(process.stderr.write(failedCallLine(process, targets[0]!, error, attempt)), 'the command prints the error too'),
+    });
     const client = isTraced ? tracedClient(plain, process.telemetry) : plain;
     made.set(name, client);
     return client;

@@ -8,7 +8,7 @@ import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } fro
 import { withStdinFile, type Programs } from '#shell';
 import { baseName, commandTree, dispatch, FlagError, unknownCommand, type Dispatched, type Flags, type ListedCommand } from '#stdlib';
 import { bytesOf } from '#stdlib/template';
-import { CommandError, EXIT, LoggedError, type Command, type Context } from './command.ts';
+import { CommandError, EXIT, LoggedError, RequestError, type Command, type Context } from './command.ts';
 import { commands } from './commands/index.ts';
 import { clientsOf } from './connect.ts';
 import { failureOf, logLine } from './failure.ts';
@@ -160,7 +160,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
       if (!(failure instanceof RpcError)) throw failure;
       const text = await failureOf(process, failure, endpoints[0] ?? '');
       // The real client logs in while it connects, so a failed login counts as a bad connection.
-      throw new CommandError(text, isEtcdError(failure, 'authFailed') ? EXIT.badConnection : EXIT.error);
+      throw new RequestError(text, isEtcdError(failure, 'authFailed') ? EXIT.badConnection : EXIT.error);
     });
     // On Ctrl+C, wait for `lock` and `elect` to revoke their lease. Other commands exit immediately.
     return (await (command.name === 'lock' || command.name === 'elect' ? work : Promise.race([work, interruption]))) ?? 0;
@@ -208,7 +208,7 @@ export const etcdctl = (programs: Programs): Program =>
       }
       if (!(error instanceof CommandError)) throw error;
       await process.stderr.write(error instanceof LoggedError ? error.message : `Error: ${error.message}\n`);
-      if (/deadline exceeded|unhealthy cluster/.test(error.message)) await suggestSettings(process);
+      if (error instanceof RequestError) await suggestSettings(process);
       return error.exitCode;
     }
   });

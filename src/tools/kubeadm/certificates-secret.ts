@@ -8,7 +8,8 @@ import { resources, type RestClient } from '#client';
 import type { Crypto, Process } from '#host';
 import { concatBytes, decodeBase64, encodeBase64, toHex } from '#stdlib';
 import { writeFiles } from './write-files.ts';
-import { createOrUpdate } from './create-objects.ts';
+import { storeObjects } from './create-objects.ts';
+import type { Waiter } from './waiter.ts';
 import { bootstrapTokenSecret, secretReaders } from './bootstrap-objects.ts';
 import { CommandError } from './command-error.ts';
 import { etcdFilesOf, type ClusterConfiguration } from './configuration.ts';
@@ -79,29 +80,24 @@ function sharedFiles(cluster: ClusterConfiguration): (readonly [name: string, pa
  * both are deleted after two hours.
  */
 export async function uploadCertificates(
-  process: Process,
+  waiter: Waiter,
   client: RestClient,
   cluster: ClusterConfiguration,
   certificateKey: string,
   token: string,
 ): Promise<void> {
+  const { process } = waiter;
   const key = keyBytes(certificateKey);
   const data = Object.fromEntries(
     // A missing file, such as the key of an external CA, gets an empty entry.
     sharedFiles(cluster).map(([name, path]) => [name, process.files.stat(path) ? seal(process, key, process.files.readText(path)) : '']),
   );
-  const owner = await client.create(
-    resources.secrets,
-    bootstrapTokenSecret(token, process.clock.wallMs(), {
-      description: 'Proxy for managing TTL for the kubeadm-certs secret',
-      ttlMs: TTL_MS,
-      usages: [],
-      groups: [],
-    }) as unknown as Secret,
-  );
-  const { name, uid = '' } = owner.metadata;
+  const description = 'Proxy for managing TTL for the kubeadm-certs secret';
+  const owner = bootstrapTokenSecret(token, process.clock.wallMs(), { description, ttlMs: TTL_MS, usages: [], groups: [] });
+  await storeObjects(waiter, client, [owner]);
+  const { name, uid = '' } = (await client.get(resources.secrets, owner.metadata.name, NAMESPACE)).metadata;
   const ownerReferences = [{ apiVersion: 'v1', blockOwnerDeletion: true, controller: true, kind: 'Secret', name, uid }];
-  await createOrUpdate(client, [
+  await storeObjects(waiter, client, [
     { apiVersion: 'v1', kind: 'Secret', metadata: { name: SECRET, namespace: NAMESPACE, ownerReferences }, data },
     ...secretReaders(SECRET),
   ]);

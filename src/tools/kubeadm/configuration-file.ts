@@ -2,8 +2,8 @@
 import type { Process } from '#host';
 import { releaseOf, removalWarning, type Release } from '#releases';
 import { resolvePath } from '#shell';
-import { tryParseDuration } from '#stdlib';
-import { readYaml, readYamlDocuments, YamlError } from '#stdlib/yaml';
+import { tryParseDuration, withoutNulls } from '#stdlib';
+import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 import { checkFields, decodingError, unknownFieldsCause } from './configuration-fields.ts';
 import {
@@ -81,15 +81,8 @@ export function readDocuments(process: Process, path: string | undefined, flag: 
         `no kind "${kind}" is registered for version "${apiVersion}" in scheme "k8s.io/kubernetes/cmd/kubeadm/app/apis/kubeadm/scheme/scheme.go:31"`,
       );
     checkFields(kind, versionOf(document), document);
-    return withoutNulls(document) as ConfigDocument;
+    return withoutNulls(document);
   });
-}
-
-/** Removes nulls recursively, because a null means the same as a missing field. */
-function withoutNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.filter((item) => item !== null).map(withoutNulls);
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).flatMap(([name, inner]) => (inner === null ? [] : [[name, withoutNulls(inner)]])));
 }
 
 /** Returns the error message for a document's unknown fields, or undefined if it has none. `isCounted` filters the fields by path. */
@@ -159,9 +152,14 @@ function etcdOf({ local, external }: ClusterConfigurationDocument['etcd'] = {}):
   return { kind: 'external', endpoints, caFile, certFile, keyFile };
 }
 
-/** Parses the ClusterConfiguration YAML in the kubeadm-config ConfigMap. */
-export const parseClusterConfiguration = (text: string): ClusterConfiguration =>
-  clusterConfigurationOf(readYaml(text) as ClusterConfigurationDocument);
+/** Parses the ClusterConfiguration YAML in the kubeadm-config ConfigMap, by the same rules as a file. Throws CommandError. */
+export function parseClusterConfiguration(text: string): ClusterConfiguration {
+  const [document] = parseDocuments(text);
+  if (!document)
+    throw new CommandError('unexpected error when reading kubeadm-config ConfigMap: ClusterConfiguration key value pair missing');
+  checkFields('ClusterConfiguration', versionOf(document), document);
+  return clusterConfigurationOf(withoutNulls(document) as ClusterConfigurationDocument);
+}
 
 /** Converts a ClusterConfiguration document, and fills in defaults for missing fields. */
 export function clusterConfigurationOf(read: ClusterConfigurationDocument): ClusterConfiguration {

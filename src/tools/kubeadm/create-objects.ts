@@ -1,8 +1,9 @@
-/** Creates the API objects of kubeadm's phases. Both functions are idempotent. */
+/** Creates the API objects of kubeadm's phases. Each function is idempotent. */
 import { kindOf } from '#api';
 import { isAlreadyExists, StatusError } from '#apimachinery';
 import type { Resource, RestClient } from '#client';
 import type { ApiObject } from './api-objects.ts';
+import type { Waiter } from './waiter.ts';
 
 /** Creates objects in order, and skips those that exist. Returns the objects whose kind is unknown, for the caller to report. */
 export async function applyInitObjects(client: RestClient, objects: readonly ApiObject[]): Promise<ApiObject[]> {
@@ -35,4 +36,12 @@ export async function createOrUpdate(client: RestClient, objects: readonly ApiOb
       await client.patch(kind, name, namespace, 'merge', object);
     }
   }
+}
+
+/** Like `createOrUpdate`, but retries each object after any error. Rejects with CommandError. */
+export async function storeObjects(waiter: Waiter, client: RestClient, objects: readonly ApiObject[]): Promise<void> {
+  for (const object of objects)
+    await waiter.until({ limit: 'kubernetesAPICall', failure: `unable to create *v1.${object.kind}` }, () =>
+      createOrUpdate(client, [object]),
+    );
 }

@@ -1,12 +1,12 @@
 /** How phases change the machine and the cluster, and what --dry-run prints instead. */
 import { kindOf } from '#api';
 import type { RestClient } from '#client';
-import type { Process } from '#host';
 import { writeYaml } from '#stdlib/yaml';
 import type { ApiObject } from './api-objects.ts';
 import { writeFiles } from './write-files.ts';
 import type { GeneratedFile } from './configuration.ts';
-import { createOrUpdate } from './create-objects.ts';
+import { storeObjects } from './create-objects.ts';
+import type { Waiter } from './waiter.ts';
 
 const isSecret = ({ path }: GeneratedFile): boolean => /\.(key|crt|pub|pem)$|\.conf$/.test(path);
 
@@ -34,7 +34,8 @@ export interface Changes {
   perform(what: string, act: () => Promise<unknown>): Promise<void>;
 }
 
-export function changesOf(process: Process, isDryRun: boolean): Changes {
+export function changesOf(waiter: Waiter, isDryRun: boolean): Changes {
+  const { process } = waiter;
   const { files, stdout } = process;
   if (isDryRun)
     return {
@@ -50,7 +51,7 @@ export function changesOf(process: Process, isDryRun: boolean): Changes {
       writeFiles(files, generated);
       return files.sync();
     },
-    apply: (client, objects) => createOrUpdate(client(), objects),
+    apply: (client, objects) => storeObjects(waiter, client(), objects),
     perform: async (_what, act) => void (await act()),
   };
 }

@@ -78,7 +78,7 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('ttl', 'duration', 'How long the token is valid; 0 means forever.', { initial: '24h0m0s' }),
   flag('upload-certs', 'bool', 'Upload the control plane certificates to the kubeadm-certs Secret.'),
   flag('usages', 'list', 'What the token may be used for.', { initial: 'signing,authentication' }),
-  flag('v', 'level', 'The log level.', { short: 'v' }),
+  flag('v', 'level', 'The log level. In the lab, levels 1 to 5 only say why kubeadm waits.', { short: 'v' }),
   flag('validity-period', 'duration', 'How long the client certificate is valid.', { initial: '8760h0m0s' }),
   flag('vmodule', 'string', 'Log levels for single source files, as pattern=N pairs.', { since: 'kubeadmFewerLogFlags' }),
   flag('yes', 'bool', 'Do not ask for confirmation.', { short: 'y' }),
@@ -89,8 +89,8 @@ export const GLOBAL_FLAGS = 'add-dir-header rootfs skip-headers v vmodule';
 /** The flags of commands that have several output formats. */
 export const OUTPUT_FLAGS = 'allow-missing-template-keys output show-managed-fields';
 
-/** The flags that only change kubeadm's debug log, which the lab doesn't have. */
-export const LOG_FLAGS = ['add-dir-header', 'skip-headers', 'v', 'vmodule'] as const;
+/** The flags for details of kubeadm's debug log, which the lab doesn't have. */
+export const LOG_FLAGS = ['add-dir-header', 'skip-headers', 'vmodule'] as const;
 
 /** The flags with the given names, which are separated by spaces. */
 export function flagsNamed(release: Release, names: string): KubeadmFlag[] {

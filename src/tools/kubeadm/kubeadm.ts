@@ -14,6 +14,7 @@ import { FLAGS, flagsNamed, GLOBAL_FLAGS, LOG_FLAGS, requireSupported } from './
 import { helpText, inheritedFlags } from './help.ts';
 import { currentArguments } from './substitutes.ts';
 import { timeoutsOf } from './timeouts.ts';
+import { Waiter } from './waiter.ts';
 
 const ALIASES: Readonly<Record<string, readonly string[]>> = Object.freeze({
   'bootstrap-token': ['bootstraptoken'],
@@ -79,7 +80,7 @@ async function run(process: Process, units: UnitControl | undefined, packages: M
     units,
     packages,
     isDryRun: flags.on('dry-run'),
-    timeouts: timeoutsOf(documents, command.name),
+    waiter: new Waiter(process, timeoutsOf(documents, command.name), Number(flags.text('v'))),
   });
 }
 

@@ -17,7 +17,7 @@ import { MANIFESTS_DIRECTORY } from './static-pods.ts';
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
 export const KUBELET_FLAGS = '/var/lib/kubelet/kubeadm-flags.env';
 export const INSTANCE_CONFIG = '/var/lib/kubelet/instance-config.yaml';
-const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
+export const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
 
 /** Returns the cluster's KubeletConfiguration, which is also stored in the kubelet-config ConfigMap. */
 export function kubeletConfiguration(cluster: ClusterConfiguration): Record<string, unknown> {

@@ -1,6 +1,7 @@
 /** Adds kubeadm's labels, taints and annotations to a Node after it has registered. */
 import { resources, type RestClient } from '#client';
 import type { Release } from '#releases';
+import { CONTROL_PLANE_ROLE } from '#releases';
 import type { NodeConfiguration } from './configuration.ts';
 
 /** The annotation in which kubeadm records a node's CRI socket. Releases that write instance-config.yaml don't set it. */
@@ -9,14 +10,13 @@ const runtimeSocketAnnotation = Object.freeze({ [SOCKET_ANNOTATION]: 'unix:///va
 
 type Taints = NonNullable<NodeConfiguration['taints']>;
 
-export const controlPlaneTaints = (node?: NodeConfiguration): Taints =>
-  node?.taints ?? [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }];
+export const controlPlaneTaints = (node?: NodeConfiguration): Taints => node?.taints ?? [{ effect: 'NoSchedule', key: CONTROL_PLANE_ROLE }];
 
 /** The patch that the mark-control-plane phase applies to a Node. */
 const markControlPlanePatch = (kubeadm: Release, taints = controlPlaneTaints()) => ({
   metadata: {
     ...(!kubeadm.has('kubeadmInstanceConfig') && { annotations: runtimeSocketAnnotation }),
-    labels: { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
+    labels: { [CONTROL_PLANE_ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
   },
   spec: { taints },
 });

@@ -2,17 +2,18 @@
 import { tryParseDuration } from '#stdlib';
 import type { ConfigDocument } from './configuration-file.ts';
 
-type TimeoutName =
-  | 'controlPlaneComponentHealthCheck'
-  | 'discovery'
-  | 'etcdAPICall'
-  | 'kubeletHealthCheck'
-  | 'kubernetesAPICall'
-  | 'tlsBootstrap'
-  | 'upgradeManifests';
+export const DEFAULT_TIMEOUTS = Object.freeze({
+  controlPlaneComponentHealthCheck: 240_000,
+  discovery: 300_000,
+  etcdAPICall: 120_000,
+  kubeletHealthCheck: 240_000,
+  kubernetesAPICall: 60_000,
+  tlsBootstrap: 300_000,
+  upgradeManifests: 300_000,
+});
 
-/** The configured timeouts in milliseconds. Each function that waits has its own default. */
-export type Timeouts = Readonly<Partial<Record<TimeoutName, number>>>;
+/** Each timeout in milliseconds. */
+export type Timeouts = Readonly<Record<keyof typeof DEFAULT_TIMEOUTS, number>>;
 
 interface TimeoutFields {
   readonly timeouts?: Readonly<Record<string, string>>;
@@ -30,7 +31,8 @@ const COMMAND_OF_KIND: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the timeouts that the configuration documents set for a command. A command without its own document kind uses those of `init`.
+ * Returns a command's timeouts, from the configuration documents or the defaults. A command without its own document kind uses those
+ * of `init`.
  */
 export function timeoutsOf(documents: readonly ConfigDocument[], commandName: string): Timeouts {
   const command = Object.values(COMMAND_OF_KIND).find((name) => commandName.startsWith(name)) ?? 'init';
@@ -44,5 +46,8 @@ export function timeoutsOf(documents: readonly ConfigDocument[], commandName: st
         ...timeouts,
       });
     });
-  return Object.fromEntries(entries.flatMap(([name, text]) => (text === undefined ? [] : [[name, tryParseDuration(String(text))]])));
+  const given = Object.fromEntries(entries.filter(([, text]) => text !== undefined));
+  return Object.fromEntries(
+    Object.entries(DEFAULT_TIMEOUTS).map(([name, defaultMs]) => [name, tryParseDuration(given[name] ?? '') ?? defaultMs]),
+  ) as Timeouts;
 }

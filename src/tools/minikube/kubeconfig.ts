@@ -41,7 +41,7 @@ async function adminEntries(invocation: Invocation, clusterName: string): Promis
   return { cluster, user: ADMIN, context: present?.name ?? `${ADMIN}@${cluster}` };
 }
 
-/** Whether release 9e5ca02b8 has replaced the administrator's cluster with minikube's, so that the entry `kubernetes` is missing. */
+/** Whether version 0.5.0 has replaced the administrator's cluster with minikube's, so that the entry `kubernetes` is missing. */
 const isRenamed = ({ context }: NamedContext): boolean => context.cluster === DEFAULT_PROFILE;
 
 export async function hasAdmin(invocation: Invocation): Promise<boolean> {

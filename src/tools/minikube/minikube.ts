@@ -57,7 +57,7 @@ const COMMANDS: readonly Command[] = [
 const UNSUPPORTED_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['cache', 'Use "minikube image load".'],
   ['podman-env', 'Use "minikube docker-env", which works for podman too.'],
-  ...['pause', 'unpause'].map((name) => [name, "Pause and resume the cluster in the page's time bar."] as const),
+  ...['pause', 'unpause'].map((name) => [name, "Pause and resume the cluster on the page's timeline."] as const),
   ...['cp', 'mount'].map((name) => [name, 'Copy files to a node with scp.'] as const),
   ...['ssh-key', 'ssh-host'].map((name) => [name, 'ssh already knows every node: try "minikube ssh".'] as const),
   ...['config', 'update-check', 'license', 'options'].map((name) => [name, "You don't need it here."] as const),

@@ -1,5 +1,6 @@
 /** The cloud-controller-manager as a provider installs it: a DaemonSet on the control plane nodes, a ServiceAccount and RBAC. */
 import type { ApiObject, ClusterConfiguration } from '#kubeadm';
+import { CONTROL_PLANE_ROLE } from '#releases';
 
 const name = 'cloud-controller-manager';
 const RBAC = 'rbac.authorization.k8s.io';
@@ -16,7 +17,7 @@ const podSpec = ({ kubernetesVersion, podSubnet }: ClusterConfiguration, cloudAd
   serviceAccountName: name,
   hostNetwork: true,
   priorityClassName: 'system-node-critical',
-  nodeSelector: { 'node-role.kubernetes.io/control-plane': '' },
+  nodeSelector: { [CONTROL_PLANE_ROLE]: '' },
   tolerations: [{ operator: 'Exists' }],
   containers: [
     {

@@ -53,7 +53,7 @@
 <svelte:document onkeydown={(event) => followSearchKey(event, views)} />
 <svelte:window onkeydown={followPaneKeys} onkeydowncapture={({ key = '' }) => views.lab.pace.noteKey(key)} />
 
-<div class:flex-column={!parameters.embed} style:height="100%" bind:contentRect={size}>
+<div class={{ 'flex-column': !parameters.embed }} style:height="100%" bind:contentRect={size}>
   {#if startup.isWaitingForStart}
     <Lazy load={loadStill} />
   {:else if parameters.embed}

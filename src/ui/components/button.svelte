@@ -13,6 +13,6 @@
   let { variant, isLarge, element = $bindable(), class: className, children, ...rest }: Props = $props();
 </script>
 
-<button type="button" class={[variant !== 'link' && 'control', variant, isLarge && 'large', className]} bind:this={element} {...rest}
-  >{@render children?.()}</button
->
+<button type="button" class={[variant !== 'link' && 'control', variant, isLarge && 'large', className]} bind:this={element} {...rest}>
+  {@render children?.()}
+</button>

@@ -27,15 +27,13 @@
 {#snippet child({ props }: { props: Record<string, unknown> })}
   <div
     {...props}
-    class="choice-cards"
-    class:inline={isInline}
-    class:judged={answer !== undefined}
+    class={['choice-cards', { inline: isInline, judged: answer !== undefined }]}
     role={order ? 'group' : 'radiogroup'}
     aria-label={componentTexts().answers}
   >
     {#each choices as choice (choice.id)}
-      {@const { id } = choice}
-      {@const verdict = verdictOf(id)}
+      {const { id } = $derived(choice)}
+      {const verdict = $derived(verdictOf(id))}
       <ToggleGroup.Item
         value={id}
         data-choice={id}

@@ -36,9 +36,9 @@
 
 <svelte:document onclickcapture={forget} />
 
-<span class="copy" class:labeled={label}>
+<span class={['copy', { labeled: label }]}>
   {#if label || outcome === 'copyByHand'}
-    {@const attributes = { id, readonly: true, value: text, onfocus: () => field?.select() }}
+    {const attributes = $derived({ id, readonly: true, value: text, onfocus: () => field?.select() })}
     <label for={id}>{label ?? componentTexts().textToCopy}</label>
     {#if text.includes('\n')}<textarea class="control" bind:this={field} {...attributes}></textarea>
     {:else}<input class="control" bind:this={field} {...attributes} />{/if}

@@ -7,7 +7,9 @@
   const { kind, wraps = false, children }: { kind: ComponentKind; wraps?: boolean; children: Snippet } = $props();
 </script>
 
-<span class="kind-chip" class:wraps style:--hue={lookOf(kind).hue}><span class="start"><KindIcon {kind} /></span>{@render children()}</span>
+<span class={['kind-chip', { wraps }]} style:--hue={lookOf(kind).hue}>
+  <span class="start"><KindIcon {kind} /></span>{@render children()}
+</span>
 
 <style>
   /* The chip is inline, so that it doesn't make its line taller, and no line break separates it from punctuation. */

@@ -7,7 +7,7 @@
   const { icon, hue } = $derived(lookOf(kind));
 </script>
 
-<span class="kind-icon" class:quiet={isQuiet} data-kind={kind} style:--hue={hue}><Icon name={icon} /></span>
+<span class={['kind-icon', { quiet: isQuiet }]} data-kind={kind} style:--hue={hue}><Icon name={icon} /></span>
 
 <style>
   /* It has no block inside, which would add a line break to copied text. */

@@ -44,7 +44,7 @@
         type="button"
         role={isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
         aria-checked={isChecked}
-        class:destructive={isDestructive}
+        class={{ destructive: isDestructive }}
         onkeydown={(event) => move(event, at, close)}
         oncontextmenu={(event) => event.preventDefault()}
         onclick={() => [close, onChoose].forEach((step) => step())}

@@ -39,8 +39,10 @@
         role="presentation"
         data-more={edge}
         data-label={componentTexts().more[of]}
-        onclick={({ currentTarget }) => showRest(currentTarget, edge)}><Icon name={edge === 'top' ? 'ChevronUp' : 'ChevronDown'} /></span
-      >{/if}
+        onclick={({ currentTarget }) => showRest(currentTarget, edge)}
+      >
+        <Icon name={edge === 'top' ? 'ChevronUp' : 'ChevronDown'} />
+      </span>{/if}
   {/each}
 </span>
 

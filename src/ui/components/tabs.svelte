@@ -32,18 +32,20 @@
       <!-- A tab list may contain only tabs, so it references them with `aria-owns` instead of wrapping them and their Close buttons. -->
       <Tabs.List aria-label={label} aria-owns={items.map((_, at) => `${id}-${at}`).join(' ')} hidden={items.length === 0} />
       {#each items as item, at (at)}
-        {@const isChosen = item === chosen}
-        <span class:chosen={isChosen} {@attach isChosen && reveal}>
+        {const isChosen = $derived(item === chosen)}
+        <span class={{ chosen: isChosen }} {@attach isChosen && reveal}>
           <Tabs.Trigger
             id="{id}-{at}"
             value={String(at)}
             onclick={() => isChosen && onChoose(item)}
-            onkeydown={({ key }) => isChosen && (key === 'Enter' || key === ' ') && onChoose(item)}>{@render children(item)}</Tabs.Trigger
+            onkeydown={({ key }) => isChosen && (key === 'Enter' || key === ' ') && onChoose(item)}
           >
+            {@render children(item)}
+          </Tabs.Trigger>
           {#if closeLabel?.(item)}
-            <button type="button" class="close" aria-label={closeLabel(item)} tabindex={isChosen ? 0 : -1} onclick={() => onClose?.(item)}
-              ><Icon name="X" /></button
-            >
+            <button type="button" class="close" aria-label={closeLabel(item)} tabindex={isChosen ? 0 : -1} onclick={() => onClose?.(item)}>
+              <Icon name="X" />
+            </button>
           {/if}
         </span>
       {/each}

@@ -52,6 +52,8 @@ export interface FailoverStory {
   readonly phase: StoryPhase;
   /** The quorum state at the last update. */
   readonly hasQuorum: boolean;
+  /** The first member that was seen asking for votes. */
+  readonly firstCandidate?: string;
   readonly steps: readonly StoryStep[];
 }
 
@@ -103,20 +105,26 @@ function begin(led: Leadership, loss: Loss, { machines, faults, nowMs }: Cluster
 
 type KeyedMessage = readonly [key: string, messages: StoryMessage];
 
-/** Returns the messages about a candidate and a newly elected leader. */
+/** Returns a member that is asking for votes, and could get a quorum. */
+function candidateOf({ lost }: FailoverStory, { machines }: ClusterSnapshot, { hasQuorum }: EtcdReach): string | undefined {
+  if (!hasQuorum) return undefined;
+  const others = memberMachines(machines).filter((each) => each.name !== lost.machine && isServing(each, 'etcd'));
+  return others.find((each) => /candidate/.test(componentOf(each, 'etcd')?.raft?.role ?? ''))?.name;
+}
+
+/** Returns the messages about a newly elected leader. */
 function electionMessages(
-  { lost, lostAtMs }: FailoverStory,
+  { lost, lostAtMs, firstCandidate, steps }: FailoverStory,
   { machines, nowMs }: ClusterSnapshot,
   { hasQuorum, together, members }: EtcdReach,
 ): KeyedMessage[] {
-  const updates: KeyedMessage[] = [];
   const leader = etcdLeader(machines.values());
-  const candidate = memberMachines(machines).find(
-    (each) => isServing(each, 'etcd') && /candidate/.test(componentOf(each, 'etcd')?.raft?.role ?? '') && each.name !== lost.machine,
-  );
-  if (candidate && hasQuorum) updates.push(['asks', ['asks', candidate.name]]);
-  if (leader && leader.term > lost.term && hasQuorum)
-    updates.push([`led/${leader.term}`, ['elected', leader.machine, leader.term, nowMs - lostAtMs, together, members]]);
+  if (!leader || leader.term <= lost.term || !hasQuorum) return [];
+  const updates: KeyedMessage[] = [];
+  const isFirstLeader = !steps.some(({ messages }) => messages[0]?.[0] === 'elected');
+  if (isFirstLeader && firstCandidate !== undefined && firstCandidate !== leader.machine)
+    updates.push(['asks-too', ['asksToo', firstCandidate, leader.machine]]);
+  updates.push([`led/${leader.term}`, ['elected', leader.machine, leader.term, nowMs - lostAtMs, together, members]]);
   return updates;
 }
 
@@ -197,8 +205,11 @@ export function followFailover(
   if (!isUnderWay) return story;
   const reach = etcdReach(snapshot.machines, snapshot.faults);
   const isAway = lossOf(story.lost, snapshot) !== undefined;
+  const firstCandidate = story.firstCandidate ?? candidateOf(story, snapshot, reach);
+  const candidateMessages: KeyedMessage[] = firstCandidate === undefined ? [] : [['asks', ['asks', firstCandidate]]];
   const updates = [
     ...quorumMessages(story, reach),
+    ...candidateMessages,
     ...electionMessages(story, snapshot, reach),
     ...reactionMessages(story, snapshot, isAway, reach.hasQuorum),
     ...rejoinMessages(story, snapshot, isAway),
@@ -212,8 +223,16 @@ export function followFailover(
     ...story,
     phase,
     hasQuorum: reach.hasQuorum,
+    firstCandidate,
     steps: [...story.steps, ...fresh.map(([key, messages]) => ({ key, afterMs, messages: [messages] }))],
   };
+}
+
+/** The story times an election by when the page heard of it, which can be after a write that needed the new leader. */
+export function electedNoLaterThan(message: StoryMessage, writtenAfterMs: number): StoryMessage {
+  if (message[0] !== 'elected') return message;
+  const [key, machine, term, afterMs, together, members] = message;
+  return [key, machine, term, Math.min(afterMs, writtenAfterMs), together, members];
 }
 
 export const stepText = ({ messages }: Pick<StoryStep, 'messages'>): string =>

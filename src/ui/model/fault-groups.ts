@@ -1,8 +1,6 @@
 /** Groups and describes injected faults, and finds the network partitions that they cause. */
 import type { LabFault } from '#lab';
-import { faults as everyFault } from '#lab/faults';
 import { faultTexts } from '#texts/en/faults.ts';
-import { inActiveLanguage } from '#texts/languages.ts';
 
 type LinkLabFault = Extract<LabFault, { kind: 'link' }>;
 type LinkFault = LinkLabFault['fault'];
@@ -25,26 +23,40 @@ export interface FaultGroup {
   readonly disk?: string;
 }
 
-/** Joins the descriptions that the fault definitions give for an active fault. */
-const faultLabel = (present: LabFault): string =>
-  everyFault
-    .flatMap((fault) => fault.describe?.(present) ?? [])
-    .map((texts) => inActiveLanguage(texts))
-    .join(', ');
-
-/** A link fault's label: `cut`, `+200 ms`, `30 % lost`, or several of them. */
-export const linkFaultLabel = (fault: LinkFault): string => faultLabel({ kind: 'link', from: '', to: '', fault });
+/** A link fault's label: `cut`, `+200 ms`, `30% packet loss`, or the last two together. */
+export function linkFaultLabel({ down, latencyMs, jitterMs, loss }: LinkFault): string {
+  if (down) return faultTexts().cut;
+  const labels: string[] = [];
+  if (latencyMs !== undefined) labels.push(`+${latencyMs} ms`);
+  else if (jitterMs !== undefined) labels.push(`±${jitterMs} ms`);
+  if (loss !== undefined) labels.push(faultTexts().packetLoss(Math.round(loss * 100)));
+  return labels.join(', ');
+}
 
 /** A disk fault's label, such as `disk full`. */
-export const diskFaultLabel = (fault: DiskLabFault['fault']): string => faultLabel({ kind: 'disk', machine: '', fault });
+export const diskFaultLabel = (fault: DiskLabFault['fault']): string => faultTexts().disk[fault];
+
+/** A clock fault's label, in the largest unit that fits into the skew at least twice. */
+function skewLabel(skewMs: number): string {
+  const { clockAhead, clockBehind, days } = faultTexts();
+  const units = [
+    [86_400_000, days],
+    [3_600_000, 'h'],
+    [60_000, 'min'],
+    [1_000, 's'],
+  ] as const;
+  const [unitMs, unit] = units.find(([ms]) => Math.abs(skewMs) >= 2 * ms) ?? [1, 'ms'];
+  const skew = `${Math.round(Math.abs(skewMs) / unitMs)} ${unit}`;
+  return skewMs > 0 ? clockAhead(skew) : clockBehind(skew);
+}
 
 /** A fault in words: `control-plane-3: disk slow`. */
 export function faultText({ fact }: Pick<FaultGroup, 'fact'>): string {
   if ('apart' in fact) return fact.apart.length === 1 ? faultTexts().isolated(fact.apart[0]!) : faultTexts().apart(fact.apart);
   if ('expired' in fact) return faultTexts().expired(fact.expired);
-  if ('skewMs' in fact) return `${fact.machine}: ${faultLabel({ kind: 'clock', ...fact })}`;
+  if ('skewMs' in fact) return `${fact.machine}: ${skewLabel(fact.skewMs)}`;
   // Don't name the client. Finding it is the learner's job.
-  if ('namespace' in fact) return `API: ${faultLabel(fact)}`;
+  if ('namespace' in fact) return `API: ${faultTexts().noisyClient}`;
   if ('machine' in fact) return `${fact.machine}: ${diskFaultLabel(fact.fault)}${fact.latencyMs ? ` (${fact.latencyMs} ms)` : ''}`;
   return `${fact.from} ${fact.isBoth ? '↔' : '→'} ${fact.to}: ${linkFaultLabel(fact.fault)}`;
 }
@@ -52,7 +64,8 @@ export function faultText({ fact }: Pick<FaultGroup, 'fact'>): string {
 /** Describes a machine's certificate or clock fault, if it has one. */
 export function dateFaultLabel(faults: readonly LabFault[], machine: string): string | undefined {
   const found = faults.find((each) => (each.kind === 'certificates' || each.kind === 'clock') && each.machine === machine);
-  return found && faultLabel(found);
+  if (found?.kind === 'clock') return skewLabel(found.skewMs);
+  return found && faultTexts().certificatesExpired;
 }
 
 export const expiredMachines = (faults: readonly LabFault[]): string[] =>

@@ -1,4 +1,4 @@
-/** Derives the events for the activity log and the time bar. They're stored as data, and translated when they're shown. */
+/** Derives the events for the activity log and the timeline. They're stored as data, and translated when they're shown. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { happeningTexts } from '#texts/en/happenings.ts';
 import { formatMessage, type MessageRef } from '#texts/message-ref.ts';
@@ -10,7 +10,7 @@ import { faultText, type FaultGroup } from './fault-groups.ts';
  * - `election`: the etcd leader or a Lease holder changed.
  * - `fault`: something failed or recovered.
  * - `cluster`: for example, the boot ended or a node was cordoned.
- * - `component`: any other state change. These are too frequent to mark on the time bar.
+ * - `component`: any other state change. These are too frequent to mark on the timeline.
  */
 type Lane = 'election' | 'fault' | 'rollout' | 'cluster' | 'component';
 
@@ -27,7 +27,7 @@ export type Happening = Fact & {
   readonly isBoot: boolean;
 };
 
-/** Whether an event gets a mark on the time bar. */
+/** Whether an event gets a mark on the timeline. */
 export const isMarked = ({ lane }: Fact): boolean => lane !== 'component';
 
 export function factText(fact: Fact): string {
@@ -35,7 +35,7 @@ export function factText(fact: Fact): string {
   return fact.isOver ? happeningTexts().noLonger(faultText(fact.fault)) : faultText(fact.fault);
 }
 
-/** The short label for a mark on the time bar. */
+/** The short label for a mark on the timeline. */
 export function factLabel(fact: Fact): string {
   const message = 'message' in fact ? fact.message : undefined;
   if (message?.[0] === 'elected') return happeningTexts().leads(message[1]);

@@ -8,14 +8,17 @@ export interface ClusterState {
   readonly faults: readonly LabFault[];
 }
 
+const machinesServing = (name: string, { machines }: ClusterState): MachineInfo[] =>
+  [...machines.values()].filter((each) => isServing(each, name));
+
 /** Counts the other machines on which this component is serving. */
-const othersServing = (name: string, machine: string, { machines }: ClusterState): number =>
-  [...machines.values()].filter((each) => each.name !== machine && isServing(each, name)).length;
+const othersServing = (name: string, machine: string, seen: ClusterState): number =>
+  machinesServing(name, seen).filter((each) => each.name !== machine).length;
 
 /** Whether the control plane can mark a node NotReady. */
-function noticesNodeLoss({ machines, faults }: ClusterState): boolean {
-  const isServed = (name: string): boolean => [...machines.values()].some((each) => isServing(each, name));
-  return etcdReach(machines, faults).hasQuorum && isServed('kube-apiserver') && isServed('kube-controller-manager');
+function noticesNodeLoss(seen: ClusterState): boolean {
+  const isServed = (name: string): boolean => machinesServing(name, seen).length > 0;
+  return etcdReach(seen.machines, seen.faults).hasQuorum && isServed('kube-apiserver') && isServed('kube-controller-manager');
 }
 
 function describeMemberLoss(machine: string, { machines, faults }: ClusterState): string {

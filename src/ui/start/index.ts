@@ -3,16 +3,27 @@
  * Start with `openCluster` below, then open-lab.ts.
  */
 import type { Ownership } from '#host/browser';
-import { storedSpec } from '#lab/browser';
-import { mountPage, playsScenario, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
+import { preparedPicture, storedSpec } from '#lab/browser';
+import { loadFigurePage, mountPage, playsScenario, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
 import type { Classroom, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
-import { buildLab, endUnusedWorkers, openComparisonLabs, openLab } from './open-lab.ts';
+import { buildLab, endUnusedWorkers, openComparisonLabs, openLab, prefetchLab } from './open-lab.ts';
 import { claim, valuesIn } from './browser-storage.ts';
 
 export { installLoader } from '#lab/browser';
 export { restoreFrameQuery } from '#embedding';
 export { endUnusedWorkers, prefetchLab } from './open-lab.ts';
+
+export async function showFigure(name: string, parameters: PageParameters): Promise<void> {
+  const { mountFigure } = await loadFigurePage();
+  await mountFigure(pageElement(), name, parameters, {
+    preparedPicture,
+    async open(spec, isOwn) {
+      prefetchLab(parameters);
+      return (await import('./figure-lab.ts')).openFigureLab(spec, isOwn);
+    },
+  });
+}
 
 /** Reloads a page that returns from the back/forward cache, because it has lost its lock on the cluster and its workers' connections. */
 export function reloadIfCached(): void {

@@ -5,7 +5,6 @@ import {
   loadLabModules,
   makeLab,
   openStore,
-  pageWorkers,
   realWallMs,
   preparedAddresses as prepared,
   preparedPicture,
@@ -14,6 +13,7 @@ import {
 import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';
+import { endUnused, idle, keepCode, onIdle, startEarly, workers } from './workers.ts';
 
 declare global {
   interface Window {
@@ -35,8 +35,6 @@ async function untilIdle(page: MountedPage): Promise<void> {
     if (!page.isBusy()) return;
   }
 }
-
-const { pool: workers, startEarly, endUnused, idle, onIdle, keepCode } = pageWorkers();
 
 /**
  * Starts loading the lab's code and workers. Failures are ignored, because whatever needs a file requests it again and reports the error.

@@ -14,7 +14,7 @@ export interface Fork {
 interface Pair {
   readonly status: () => ClusterStatus;
   readonly views: () => readonly LabView[];
-  /** The content that replaces the time bar and the terminal during the comparison. */
+  /** The content that replaces the timeline and the terminal during the comparison. */
   readonly foot: Snippet;
 }
 

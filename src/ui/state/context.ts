@@ -3,7 +3,6 @@ import { createContext, type Component } from 'svelte';
 import type { Lab, LabOptions } from '#lab';
 import type { ValueStore } from '#lessons';
 import type { ClusterSpec } from '#spec';
-import type { Language } from '#texts/languages.ts';
 import type { PageParameters } from './parameters.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';
 import type { Messages } from './lab/messages.svelte.ts';
@@ -28,7 +27,7 @@ export type OpenExtraLabs = (specs: readonly Partial<ClusterSpec>[], from?: LabO
 export interface PanelEntry {
   /** The panel's name in URLs, as in `#map/faults`. */
   readonly name: string;
-  readonly title: Readonly<Record<Language, string>>;
+  readonly title: () => string;
   readonly load: () => Promise<{ default: Component }>;
 }
 

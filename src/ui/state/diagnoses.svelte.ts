@@ -19,7 +19,7 @@ export function followDiagnoses({ lab, learning }: Pick<Views, 'lab' | 'learning
   factsByLab.set(lab, facts);
   $effect.pre(() => facts.retain());
   $effect(() => facts.sweep(lab.nowMs));
-  const isWithheld = $derived(lab.phase === 'starting' || lab.phase === 'booting' || withholdsDiagnoses(learning));
+  const isWithheld = $derived(lab.isStarting || withholdsDiagnoses(learning));
   const from: Diagnoses['from'] = (read) => (isWithheld ? undefined : read(facts));
   return {
     from,

@@ -4,7 +4,7 @@ import type { Course, OpenLesson, OpenTask } from '#lessons';
 /** The facts about the lesson step on screen that other parts of the page depend on. */
 interface ShownStep {
   readonly isPassed: boolean;
-  readonly hasTimeBar: boolean;
+  readonly hasTimeline: boolean;
   /** Whether the step shows visitors, at once or after its guess. */
   readonly hasVisitors: boolean;
   /** When the step began, on the lab's wall clock. */
@@ -39,7 +39,7 @@ export class Learning {
   /** When the step on screen began. It's Infinity outside a lesson. */
   readonly stepStartMs = $derived((this.lesson && this.#step?.startMs) ?? Infinity);
   readonly stepKey = $derived(this.lesson && this.#step?.etcd);
-  readonly hidesTimeBar = $derived(this.lesson !== undefined && this.#step?.hasTimeBar === false);
+  readonly hidesTimeline = $derived(this.lesson !== undefined && this.#step?.hasTimeline === false);
   readonly showsVisitors = $derived(this.lesson !== undefined && this.#step?.hasVisitors === true);
   /** Whether the author's tools are open. It's kept here so that they stay open when the lesson's file is reloaded. */
   readonly isAuthoring = $derived(this.#isAuthoring);

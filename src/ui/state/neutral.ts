@@ -13,10 +13,10 @@ function isStillHidden(learning: Pick<Learning, 'lesson' | 'watch'>, what: 'faul
   return open !== undefined && steps !== undefined && open.session.state.step < steps;
 }
 
-/** Whether to hide the fault in the status line, the scenes and the time bar, because the learner has yet to name it. */
+/** Whether to hide the fault in the status line, the scenes and the timeline, because the learner has yet to name it. */
 export const mustHideFault = (learning: Pick<Learning, 'lesson' | 'watch'>): boolean => isStillHidden(learning, 'fault');
 
-/** Whether the Load scene and the time bar must not name the noisy client, because the learner has yet to find it. */
+/** Whether the Load scene and the timeline must not name the noisy client, because the learner has yet to find it. */
 export const mustHideClient = (learning: Pick<Learning, 'lesson' | 'watch'>): boolean => isStillHidden(learning, 'client');
 
 /** Whether the step on screen has a prediction that the learner hasn't made yet. Until then, scenes leave out their explanations. */

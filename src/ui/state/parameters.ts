@@ -6,7 +6,7 @@ import { pageSpec, SPEC_PARAMETERS, urlSpec, whyNameInvalid, type ClusterSpec, t
 import { MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '#texts/en/address.ts';
-import { languagesOf } from '#texts/languages.ts';
+import { languagesOf, nearestLanguage } from '#texts/languages.ts';
 import { cleanTitle, TITLE_LENGTH_MAX, type Assignment } from '#course';
 import { hasBuiltInContent } from './offered.ts';
 import { defaultCluster, pageCourse } from './page-course.ts';
@@ -33,6 +33,8 @@ export type DisplayMode = (typeof DISPLAY_MODES)[number];
 const SPEED_RANGE = { least: 0.05, most: 60 } as const;
 
 export interface PageParameters extends UrlSpec {
+  /** The figure to show in place of the page: a built-in one's name, or a file. */
+  readonly figure: string | undefined;
   /** The lesson to open. `step` counts from 1. Without it, the lesson resumes where the learner left off. */
   readonly lesson: string | undefined;
   readonly step: number | undefined;
@@ -235,6 +237,13 @@ function readCluster(read: Reader): string {
   return defaultCluster();
 }
 
+/** A figure gets the language of its page, which may be any. */
+function readLanguage(read: Reader): string | undefined {
+  const tag = read.text('lang');
+  if (tag !== null && read.text('figure') !== null) return nearestLanguage(tag, pageCourse());
+  return read.choice('lang', languagesOf(pageCourse()), ({ language }) => language);
+}
+
 function readAssignment(read: Reader): Assignment | undefined {
   const lessons = [...new Set(read.list('lessons'))];
   const tasks = [...new Set(read.list('tasks'))];
@@ -269,6 +278,7 @@ export function readParameters(search: string): PageParameters {
       embed,
       opensLessonOrTask: (task ?? lesson) !== null,
     }),
+    figure: read.text('figure') ?? undefined,
     lesson: (task === null ? lesson : null) ?? undefined,
     exam: read.flag('exam') && !embed && hasBuiltInContent(),
     task: task === null ? undefined : { id: task, seed: read.number('seed', 0, Number.MAX_SAFE_INTEGER, ({ variant }) => variant) },
@@ -280,7 +290,7 @@ export function readParameters(search: string): PageParameters {
     isConfined: embed && named.length > 0,
     opensTerminal: named.includes('terminal') || read.text('run') !== null,
     start: read.choice('start', STARTS, 'auto') ?? 'auto',
-    language: read.choice('lang', languagesOf(pageCourse()), ({ language }) => language),
+    language: readLanguage(read),
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,

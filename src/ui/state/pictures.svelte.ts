@@ -6,6 +6,7 @@ import type { Lab, SnapshotInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { displacedBy, healthyBackends, nodeStatusLabels } from '#diagnoses';
+import { describeCluster } from '../model/described-cluster.ts';
 import { decodePicture, encodePicture, type MapPicture } from '../model/map-picture.ts';
 import type { Views } from './context.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';
@@ -131,13 +132,14 @@ export class Pictures {
     if (attempt.subject.isResumed) return this.#show(decodePicture(attempt.subject.picture));
     const { seed: _, ...shape } = spec;
     const boots = (course.present?.lesson ?? course.practice.present?.task)?.cluster.seed !== undefined;
-    this.#show(boots ? undefined : decoded(this.#sources?.prepared(shape)));
+    // The lesson's text is on screen already, so the previous cluster mustn't stay beside it.
+    this.#show(boots ? undefined : decoded(this.#sources?.prepared(shape)), describeCluster(spec));
   }
 
-  #show(found: MapPicture | Promise<MapPicture | undefined> | undefined): void {
+  #show(found: MapPicture | Promise<MapPicture | undefined> | undefined, meanwhile = this.#current): void {
     const { lab: view, parameters } = this.#views;
     if (!parameters.resume) return;
-    if (found instanceof Promise) void view.picture.showWhenLoaded(found, this.#current);
+    if (found instanceof Promise) void view.picture.showWhenLoaded(found, meanwhile);
     else view.picture.show(found);
   }
 

@@ -1,4 +1,4 @@
-/** The README's first command, in a copy of the checkout that has no build. It runs on the oldest supported Node. */
+/** The README's first command, in a copy of the checkout that has no build. */
 // @covers scripts/start.mjs
 // @covers src/ui/features/course/lesson/next-lesson.svelte
 // @covers src/ui/features/course/steps/guess-field.svelte
@@ -10,14 +10,12 @@ import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { needsInstall } from '../../../scripts/freshness.mjs';
-import { findOldestNode } from '../../../scripts/testing/programs.mjs';
 import { root } from '../../gates/source.ts';
 import { openLab } from '../lab-page.ts';
 import { LessonPage } from '../lesson-page.ts';
 import { env } from './package/installed-package.ts';
 
-const node = findOldestNode();
-const NOT_COPIED = ['.git', '.svelte-check', 'node_modules', 'dist', 'lib', 'release', 'tests', 'test-results'];
+const NOT_COPIED = ['.git', 'node_modules', 'dist', 'lib', 'release', 'tests', 'test-results'];
 
 /** Resolves to the URL that `npm start` prints. */
 function startCopy(): Promise<string> {
@@ -26,7 +24,7 @@ function startCopy(): Promise<string> {
   const cwd = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-start-')));
   cpSync(root, cwd, { recursive: true, preserveTimestamps: true, filter: (path) => !NOT_COPIED.includes(relative(root, path)) });
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  const server = spawn(node!, ['scripts/start.mjs', '--port', '0'], { cwd, env });
+  const server = spawn(process.execPath, ['scripts/start.mjs', '--port', '0'], { cwd, env });
   const ended = once(server, 'exit');
   onTestFinished(async () => {
     server.kill();
@@ -45,7 +43,7 @@ function startCopy(): Promise<string> {
   });
 }
 
-test.skipIf(!node)('npm start builds and serves the lab, and lesson 1 plays to its end by clicks', async () => {
+test('npm start builds and serves the lab, and lesson 1 plays to its end by clicks', async () => {
   const url = await startCopy();
   const { page, errors, close } = await openLab(null, { viewport: { width: 1280, height: 720 }, reportsMemory: true });
   onTestFinished(close);

@@ -24,11 +24,13 @@ interface Sequence {
   readonly steps: readonly { readonly step: Step; readonly outcome: Outcome }[];
 }
 
+/** The real server sometimes notices a call's deadline just before etcdctl does. */
+export const withOneDeadline = (text: string): string =>
+  text.replace('Error: rpc error: code = Unknown desc = context deadline exceeded', 'Error: context deadline exceeded');
+
 /** Hides two differences that depend on timing alone. */
 const withoutTiming = (line: string): string =>
-  line
-    // The real server sometimes notices a call's deadline just before the client does.
-    .replace('rpc error: code = Unknown desc = context deadline exceeded', 'context deadline exceeded')
+  withOneDeadline(line)
     // Up to 3.5, a learner's refusal has the code Unavailable, so etcdctl repeats a read for longer than the short timeout used here.
     .replace(/(?<=(members|data): Error: )etcdserver: rpc not supported for learner/, 'context deadline exceeded');
 

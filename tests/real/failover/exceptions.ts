@@ -9,7 +9,7 @@ const EXCEPTIONS: readonly { readonly pattern: RegExp; readonly replacement: str
   { pattern: /\{"level":"warn".*"retrying of unary invoker failed".*\n/g, replacement: '' },
 ];
 
-export function asOfEtcd35(observation: Observation): Observation {
-  const edited = (text: string): string => EXCEPTIONS.reduce((each, { pattern, replacement }) => each.replace(pattern, replacement), text);
-  return { ...observation, texts: observation.texts.map(edited) };
-}
+export const textAsOfEtcd35 = (text: string): string =>
+  EXCEPTIONS.reduce((each, { pattern, replacement }) => each.replace(pattern, replacement), text);
+
+export const asOfEtcd35 = (observation: Observation): Observation => ({ ...observation, texts: observation.texts.map(textAsOfEtcd35) });

@@ -30,10 +30,10 @@ async function timedRun(site: RealSite, fault: Fault, namespace: string): Promis
   return { fault: fault.id, idleShare: Number(((after.idle - before.idle) / (after.total - before.total)).toFixed(2)), ...trace };
 }
 
-async function requireRelease(): Promise<void> {
+export async function requireRelease(): Promise<void> {
   for (const [program, args] of Object.entries({ 'kube-apiserver': ['--version'], kubectl: ['version', '--client'] })) {
     const version = await outputOf(program, args);
-    if (!version.includes(`v${RELEASE}.`)) throw new Error(`The faults are compared on ${RELEASE}, but ${program} is ${version.trim()}.`);
+    if (!version.includes(`v${RELEASE}.`)) throw new Error(`This part needs ${RELEASE}, but ${program} is ${version.trim()}.`);
   }
 }
 

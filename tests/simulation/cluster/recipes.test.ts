@@ -91,7 +91,7 @@ beforeAll(async () => {
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
   for (const block of allBlocks) apply(block);
   const rolldownOptions = { output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } };
-  await build({ root: copy, configFile: false, logLevel: 'error', build: { ssr: ENTRY, target: 'node20', rolldownOptions } });
+  await build({ root: copy, configFile: false, logLevel: 'error', build: { ssr: ENTRY, target: 'node26', rolldownOptions } });
   const built = (await import(pathToFileURL(join(copy, 'dist/main.mjs')).href)) as { bootedCluster: typeof bootedCluster };
   student = await built.bootedCluster('recipes', { controlPlanes: 1, workers: 0 });
 });
@@ -125,7 +125,7 @@ test('the new kind and its controller work in a cluster', async () => {
     await simulation.run(PAUSE_MS);
     expect(await sh('kubectl get configmap hello --ignore-not-found')).toBe('');
     expect(await sh('kubectl logs -n kube-system -l component=kube-controller-manager')).toContain(
-      'User "system:serviceaccount:kube-system:greeting-controller" cannot create resource "configmaps"',
+      String.raw`User \"system:serviceaccount:kube-system:greeting-controller\" cannot create resource \"configmaps\"`,
     );
   });
 });

@@ -12,6 +12,30 @@ export const hasLinks = process.platform !== 'win32';
 
 export const LESSON = '---\nid: pods\ntitle: Pods\nminutes: 5\n---\n\n## Look\n\nRead this.\n';
 export const TASK = readFileSync('tests/page/broken-web.task.md', 'utf8');
+export const FIGURE = `---
+id: note
+title: A note
+cluster: { controlPlanes: 1, workers: 0 }
+---
+
+Where does a note go?
+
+\`\`\`act
+says: Save a note
+do:
+  - kubectl create configmap note
+\`\`\`
+
+\`\`\`checks
+saved:
+  says: kubectl is saving the note
+  when: configmaps.exists(c, c.metadata.name == "note")
+\`\`\`
+
+### Why
+
+Into etcd, which has {{ etcd.running }} member.
+`;
 export const KUBECONFIG = 'apiVersion: v1\nkind: Config\nclusters: []\nusers:\n- name: me\n  user: { token: abc }\n';
 
 export function writeFiles(folder: string, files: Files): void {

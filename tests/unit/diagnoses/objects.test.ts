@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { kindByGroupKind, tableOf, usageOf, type ContainerStatus, type PodStatus } from '#api';
 import { milliValue, quantityValue } from '#apimachinery';

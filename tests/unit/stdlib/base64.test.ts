@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Base64Error, decodeBase64, decodeBase64Text, decodeBase64Url, encodeBase64, encodeBase64Url } from '#stdlib';
 

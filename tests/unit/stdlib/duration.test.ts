@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatDuration, humanDuration, parseDuration, parseTimeSpan, tryParseDuration } from '#stdlib';
 import { DurationError } from '../../../src/stdlib/duration.ts';

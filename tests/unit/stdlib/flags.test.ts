@@ -1,5 +1,5 @@
 /** Go's flag syntax. The error texts are those of kube-scheduler 1.33 and kubectl (pflag), and of etcd (Go's flag package). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { declareFlags, FlagError, parseFlags, type FlagOptions, type Flags, type FlagSpec } from '#stdlib';
 

@@ -1,5 +1,5 @@
 /** Wildcard patterns. The expected results are bash's. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compileGlob, PatternError } from '#stdlib';
 

@@ -3,9 +3,9 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkTexts } from '#authoring/texts';
 import { activePages } from '../../../src/ui/features/course/handbook/pages.ts';
 import { learnTexts } from '../../../src/texts/en/learn.ts';
-import { inActiveLanguage, switchLanguage } from '../../../src/texts/languages.ts';
+import { panelTitles } from '../../../src/texts/en/panel-titles.ts';
+import { switchLanguage } from '../../../src/texts/languages.ts';
 import { createOverlay } from '../../../src/texts/overlay.ts';
-import { PANEL_TITLES } from '../../../src/texts/panel-titles.ts';
 
 test.for<[string, unknown[], string]>([
   ['{0, plural, one {# pod} few {# pody} other {# podów}}', [22], '22 pody'],
@@ -24,17 +24,12 @@ test('the course’s language covers every kind of catalog, and falls back to En
   const texts = { 'learn.step.of': 'Étape {0} sur {1}', 'handbookChapter.cluster.title': 'Le cluster', 'labels.faults': 'Pannes' };
   expect(checkTexts(texts).texts).toEqual(texts);
   const course = { language: 'fr', read: () => Promise.resolve({ 'texts.json': Buffer.from(JSON.stringify(texts)) }) };
-  const shown = () => [
-    learnTexts().step.of(1, 2),
-    activePages()['cluster']?.title,
-    inActiveLanguage<string>(PANEL_TITLES.faults),
-    learnTexts().foot.back,
-  ];
+  const shown = () => [learnTexts().step.of(1, 2), activePages()['cluster']?.title, panelTitles().faults, learnTexts().foot.back];
   await switchLanguage('fr', course);
   expect(shown()).toEqual(['Étape 1 sur 2', 'Le cluster', 'Pannes', 'Back']);
   await switchLanguage('en', course);
   expect(shown()).toEqual(['Step 1 of 2', 'The cluster', 'Faults', 'Back']);
   await switchLanguage('de', { ...course, language: 'de' });
   expect(shown()).toEqual(['Étape 1 sur 2', 'Le cluster', 'Pannes', 'Zurück']);
-  expect(inActiveLanguage({ en: ['Faults', 'Requests'], de: ['Störungen', 'Anfragen'] })).toEqual(['Pannes', 'Anfragen']);
+  expect(panelTitles().requests).toBe('Anfragen');
 });

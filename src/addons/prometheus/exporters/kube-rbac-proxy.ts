@@ -2,7 +2,7 @@
  * kube-rbac-proxy exposes a loopback port to callers whom the API server authorizes for the path. It forwards only GET and HEAD, including
  * the caller's token, and doesn't verify the upstream's certificate.
  */
-import { delegatedRefusal, servingIdentity, type RestClient } from '#client';
+import { delegatedRefusal, klogTelemetry, servingIdentity, type RestClient } from '#client';
 import { createHttpClient, type HttpHandler, type Program } from '#host';
 import { clientOf, serverProgram, listenAt, logError, plain } from '../../base/server.ts';
 
@@ -25,12 +25,13 @@ export const kubeRbacProxy: Program = serverProgram(FLAGS, async (process, flags
     ...(scheme === 'https' && { insecureSkipVerify: true }),
   });
   const [allowed, ignored] = [flags.list('allow-paths'), flags.list('ignore-paths')];
+  const telemetry = klogTelemetry(process);
   let reviewer: RestClient | undefined;
   const pass: HttpHandler = async (request) => {
     const { method, path, headers } = request;
     const bare = path.split('?')[0]!;
     if (allowed.length > 0 && !allowed.includes(bare)) return plain(404, '404 page not found\n');
-    const refused = !ignored.includes(bare) && (await delegatedRefusal(request, bare, (reviewer ??= clientOf(process))));
+    const refused = !ignored.includes(bare) && (await delegatedRefusal(request, bare, (reviewer ??= clientOf(process)), telemetry));
     if (refused) return refused;
     if (method !== 'GET' && method !== 'HEAD') return plain(405, 'Method Not Allowed\n');
     try {

@@ -1,5 +1,5 @@
 /** Fills a placeholder for a pod, a node, an address or a node port with what a reader would take from their own cluster. */
-import { allContainers } from '#rules';
+import { allContainers, isControlPlaneNode } from '#rules';
 import { podsLike } from '#runner';
 import { listObjects, type Service } from '../cluster.ts';
 import type { Pod } from './pause.ts';
@@ -59,7 +59,7 @@ export class OwnValues {
   /** Returns the node that a placeholder such as `<worker2>` or `<master-node>` stands for. */
   async #node(name: string): Promise<Node | undefined> {
     const nodes = await listObjects<Node>(this.workspace.cluster, '/api/v1/nodes');
-    const workers = nodes.filter(({ metadata }) => !('node-role.kubernetes.io/control-plane' in metadata.labels));
+    const workers = nodes.filter((node) => !isControlPlaneNode(node));
     if (/master|control|^cp/i.test(name) || workers.length === 0) return nodes.find((node) => !workers.includes(node));
     return workers[(Math.max(1, Number(/\d$/.exec(name)?.[0] ?? 1)) - 1) % workers.length];
   }

@@ -1,6 +1,6 @@
 /** Renders GitHub's alerts, the `:::` containers of VitePress and Docusaurus, and the admonitions and tabs of MkDocs. */
 import type { MarkedExtension, Token, TokenizerThis, Tokens } from 'marked';
-import type { SiteTexts } from '#texts/site-texts.ts';
+import type { SiteTexts } from '#texts/en/site.ts';
 import { escapeHtml } from '../html.ts';
 
 type Kind = 'note' | 'tip' | 'important' | 'warning' | 'caution' | 'details';

@@ -6,11 +6,16 @@ const TAG = /<(\/?)([a-z][a-z\d-]*)(?:\s[^<>]*)?>/g;
 /** GitHub shows these as text too. */
 const SHOWN = /^(script|style|title|textarea|xmp|noembed|noframes|plaintext)$/;
 
-export function customTagSyntax(): MarkedExtension {
+/** Whether a piece of HTML is a comment, or is inside a tag for code. */
+export const isQuotedHtml = (token: Tokens.HTML | Tokens.Tag): boolean =>
+  (token as Tokens.Tag).inRawBlock || /^\s*<(!--|pre\b|script\b|style\b)/i.test(token.text);
+
+/** `onDropped` gets the name of each pair. */
+export function customTagSyntax(onDropped: (name: string) => void): MarkedExtension {
   const unclosed = new Map<string, (() => void)[]>();
   return {
     walkTokens(token) {
-      if (token.type !== 'html' || (token as Tokens.Tag).inRawBlock || /^\s*<(!--|pre\b|script\b|style\b)/i.test(token.text)) return;
+      if (token.type !== 'html' || isQuotedHtml(token as Tokens.HTML)) return;
       const html = token as Tokens.HTML;
       for (const { 0: tag, 1: slash, 2: name = '', index } of html.text.matchAll(TAG)) {
         if (isKnownTag(name) || SHOWN.test(name)) continue;
@@ -20,7 +25,10 @@ export function customTagSyntax(): MarkedExtension {
         if (!unclosed.has(name)) unclosed.set(name, []);
         if (!slash) unclosed.get(name)!.push(hide);
         const hideStart = slash && unclosed.get(name)!.pop();
-        if (hideStart) for (const each of [hideStart, hide]) each();
+        if (!hideStart) continue;
+        hideStart();
+        hide();
+        onDropped(name);
       }
     },
   };

@@ -1,5 +1,6 @@
 /** Reduces a page's HTML to the elements and attributes that can't run code, load anything from elsewhere or restyle the site. */
-import type { SiteTexts } from '#texts/site-texts.ts';
+import type { SiteTexts } from '#texts/en/site.ts';
+import { FILE_ATTRIBUTES, isLabAttribute, LAB_TAG } from './lab-tag.ts';
 import { attributeOf, createElement, elementsIn, isElement, setAttributes, textIn, type Child, type Element, type Parent } from './tree.ts';
 
 /** Each function gets a target as it's written, and returns its URL, or undefined if there's nothing to show. */
@@ -10,12 +11,14 @@ export interface Links {
   ownLink?(url: string): string | undefined;
   /** It gets other hosts' URLs too, and may return a local copy. Without one, the picture becomes a link. */
   picture(target: string): string | undefined;
+  /** Returns the path in the course of a figure, lesson or task, or undefined if the target isn't one of its files. */
+  embedded?(target: string): string | undefined;
 }
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
 const KEPT = words(`a abbr b blockquote br caption cite code dd del details div dl dt em figcaption figure h1 h2 h3 h4 h5 h6 hr i img input
-  ins kbd li mark ol p pre q s samp small span strike strong sub summary sup table tbody td tfoot th thead tr tt u ul var wbr`);
+  ins kbd li mark ol p pre q s samp small span strike strong sub summary sup table tbody td tfoot th thead tr tt u ul var wbr ${LAB_TAG}`);
 const PLAYERS = words('audio iframe video');
 const UNWRAPPED = words('article big center col colgroup font picture section source');
 const ATTRIBUTES = words('align alt checked colspan dir height id lang open reversed rowspan start title width');
@@ -35,6 +38,7 @@ export const isWeb = (url: string): boolean => /^(https?:)?\/\//i.test(url);
 interface Context {
   readonly links: Links;
   readonly texts: SiteTexts;
+  readonly onDropped: (name: string) => void;
   readonly isInLink: boolean;
   readonly depth: number;
 }
@@ -65,16 +69,25 @@ function pictureOf(element: Element, target: string, context: Context): Element 
   return standIn(alt ? `${alt} (${place})` : place, target, context);
 }
 
+function labOf(element: Element, { links }: Context): Element {
+  element.attrs = element.attrs.filter(({ name }) => isLabAttribute(name));
+  for (const attribute of element.attrs)
+    if (FILE_ATTRIBUTES.some((name) => name === attribute.name)) attribute.value = links.embedded?.(attribute.value) ?? attribute.value;
+  return element;
+}
+
 function filterElement(element: Element, context: Context): Child[] {
   const { tagName } = element;
   const [href, src, name, type] = ['href', 'src', 'name', 'type'].map((each) => attributeOf(element, each));
   if (PLAYERS.has(tagName)) {
+    context.onDropped(tagName);
     const target = cleaned(src ?? elementsIn(element).map((each) => attributeOf(each, 'src'))[0]);
     return target ? [standIn(attributeOf(element, 'title') ?? target, hrefOf(target, context), context)] : [];
   }
   if (context.depth > DEPTH_MAX) return [createElement('span', {}, textIn(element))];
   filterTree(element, { ...context, isInLink: context.isInLink || (tagName === 'a' && href !== undefined), depth: context.depth + 1 });
   if (tagName === 'center') return [createElement('div', { align: 'center' }, element.childNodes)];
+  if (tagName === LAB_TAG) return [labOf(element, context)];
   if (!KEPT.has(tagName)) return element.childNodes;
   const classes = (attributeOf(element, 'class') ?? '').split(/\s+/).filter((each) => CLASS.test(each));
   element.attrs = element.attrs.filter((each) => ATTRIBUTES.has(each.name) || MARKER_ATTRIBUTE.test(each.name));
@@ -87,7 +100,9 @@ function filterElement(element: Element, context: Context): Child[] {
   if (tagName !== 'input') return [element];
   const label = attributeOf(element, 'checked') === undefined ? context.texts.notDone : context.texts.done;
   setAttributes(element, { type, disabled: '', 'aria-label': label });
-  return type === 'checkbox' ? [element] : [];
+  if (type === 'checkbox') return [element];
+  context.onDropped(tagName);
+  return [];
 }
 
 function filterTree(parent: Parent, context: Context): void {
@@ -100,5 +115,6 @@ function filterTree(parent: Parent, context: Context): void {
   for (const node of parent.childNodes) node.parentNode = parent;
 }
 
-export const filterHtml = (root: Parent, links: Links, texts: SiteTexts): void =>
-  filterTree(root, { links, texts, isInLink: false, depth: 0 });
+/** `onDropped` gets the name of each element whose function is lost. One that only styles or groups its content doesn't count. */
+export const filterHtml = (root: Parent, links: Links, texts: SiteTexts, onDropped: Context['onDropped']): void =>
+  filterTree(root, { links, texts, onDropped, isInLink: false, depth: 0 });

@@ -2,11 +2,11 @@
  * Finds the code of a Markdown page, with its line numbers and markers. It renders the page with the parser that publishes it, and then
  * reads the HTML, as live.js does.
  */
-import type { MarkedToken, Token, Tokens } from 'marked';
+import type { Token, Tokens } from 'marked';
 import { markerIn } from '#code-blocks';
-import { splitFrontMatter } from '../front-matter.ts';
 import { attributesText, escapeHtml } from '../html.ts';
 import { markerInAttributes } from './code.ts';
+import { Cursor, leavesOf, newlinesIn } from './cursor.ts';
 import { parsePage } from './render.ts';
 import { attributeOf, isElement, textIn, type Element, type Parent } from './tree.ts';
 
@@ -21,46 +21,6 @@ export interface Code {
   readonly info?: string;
   readonly marker: Marker;
 }
-
-/** Returns the tokens without children, in the page's order. A link counts as one, because its code gets no button. */
-function leavesOf(token: Token): Token[] {
-  const known = token as MarkedToken;
-  if (known.type === 'list') return known.items.flatMap(leavesOf);
-  if (known.type === 'table') return [known.header, ...known.rows].flat().flatMap((cell) => cell.tokens.flatMap(leavesOf));
-  const { type, title, tokens } = token as Tokens.Generic;
-  if (!tokens || type === 'link' || type === 'image') return [token];
-  return [...(type === 'callout' ? (title as Token[]) : []), ...tokens].flatMap(leavesOf);
-}
-
-/** Follows tokens through the page. They have no positions, and have lost their indentation and `>` signs, so it looks for their words. */
-class Cursor {
-  #line = 1;
-  #at = 0;
-
-  constructor(private readonly page: string) {}
-
-  /** Moves past the text, and returns the line of its first word. */
-  pass(text: string): number {
-    let first: number | undefined;
-    // In a table, `\|` has become `|`.
-    for (const [word] of text.matchAll(/[^\s|]+/g)) {
-      const start = this.page.indexOf(word, this.#at);
-      if (start < 0) continue;
-      for (; this.#at < start + word.length; this.#at++) if (this.page[this.#at] === '\n') this.#line++;
-      first ??= this.#line;
-    }
-    return first ?? this.#line;
-  }
-
-  /** The attributes after the cursor: MkDocs has them right there, and Jekyll on the next line. */
-  get attributes(): string {
-    const pattern = /\{[^{}]*\}| *\n *\{:.*/y;
-    pattern.lastIndex = this.#at;
-    return pattern.exec(this.page)?.[0] ?? '';
-  }
-}
-
-const newlinesIn = (text: string): number => text.split('\n').length - 1;
 
 /** Returns HTML in which each piece of code has its line in `data-line`, or undefined if the token holds no code. */
 function numbered(token: Tokens.Generic, line: number, attributes: string): string | undefined {
@@ -86,7 +46,6 @@ function numbered(token: Tokens.Generic, line: number, attributes: string): stri
 
 function numberCode(page: string, tokens: readonly Token[]): void {
   const cursor = new Cursor(page);
-  cursor.pass(page.slice(0, page.length - splitFrontMatter(page).body.length));
   for (const token of tokens.flatMap(leavesOf)) {
     const line = cursor.pass(token.raw);
     const text = numbered(token, line, cursor.attributes);

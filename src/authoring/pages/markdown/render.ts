@@ -1,15 +1,16 @@
 /** Renders a Markdown page as safe HTML. It's a function of the text and its links, and never reads the disk. */
 import { Marked, type MarkedExtension, type Token } from 'marked';
 import { parseFragment, serialize } from 'parse5';
-import { SITE_TEXTS, type SiteTexts } from '#texts/site-texts.ts';
+import { SITE_TEXTS, type SiteTexts } from '#texts/en/site.ts';
 import { splitFrontMatter } from '../front-matter.ts';
 import { escapeHtml } from '../html.ts';
 import { calloutSyntax } from './callouts.ts';
 import { codeSyntax, type Highlight, type MarkerReader } from './code.ts';
-import { customTagSyntax } from './custom-tags.ts';
+import { customTagSyntax, isQuotedHtml } from './custom-tags.ts';
 import { withEmoji } from './emoji.ts';
 import { filterHtml, isKnownTag, type Links } from './filter.ts';
 import { componentSyntax, SHORTCODE } from './generators.ts';
+import { LAB_TAG, labTagSyntax, withLabEndTags } from './lab-tag.ts';
 import { attributeOf, createElement, elementsIn, proseIn, setAttributes, textIn, type Element, type Parent } from './tree.ts';
 
 export interface RenderOptions {
@@ -35,6 +36,8 @@ export interface Rendered {
   readonly anchors: readonly string[];
   /** The start of a component, shortcode or include that only a site generator can run, if the page has one. */
   readonly generatorSyntax?: string;
+  /** The names of the tags that were removed, or replaced by a link. */
+  readonly dropped: readonly string[];
 }
 
 const AS_WRITTEN: Links = { link: (target) => target, picture: () => undefined };
@@ -54,8 +57,11 @@ const htmlSyntax: MarkedExtension = {
     },
   },
   renderer: {
-    html: ({ text }) =>
-      text.replace(/<(\/?([a-z][^\s/>]*))/gi, (tag, rest: string, name: string) => (isKnownTag(name) ? tag : `&lt;${rest}`)),
+    html: (token) =>
+      token.text.replace(/<(\/?([a-z][^\s/>]*))/gi, (tag, rest: string, name: string) => {
+        const isExample = name.toLowerCase() === LAB_TAG && isQuotedHtml(token);
+        return isKnownTag(name) && !isExample ? tag : `&lt;${rest}`;
+      }),
     heading({ depth, tokens }) {
       const [, content, id] = /^([^]*?)(?: \{ ?#([\w-]+) ?\})?$/.exec(this.parser.parseInline(tokens))!;
       return `<h${depth}${id ? ` id="${id}"` : ''}>${content}</h${depth}>\n`;
@@ -104,13 +110,15 @@ interface ParseOptions extends Pick<RenderOptions, 'texts' | 'highlight' | 'read
   /** It may change the tokens before they become HTML. */
   readonly onTokens?: (tokens: readonly Token[]) => void;
   readonly onGeneratorSyntax?: (start: string) => void;
+  readonly onDropped?: (name: string) => void;
 }
 
 /** Returns a page's HTML as its author wrote it, which isn't safe to show yet. */
 export function parsePage(text: string, options: ParseOptions): Parent {
   const { texts = SITE_TEXTS.en, highlight = escapeHtml, readMarker, onTokens, onGeneratorSyntax = () => undefined } = options;
   const components = componentSyntax(text, onGeneratorSyntax);
-  const marked = new Marked(htmlSyntax, customTagSyntax(), components, calloutSyntax(texts), codeSyntax(highlight, readMarker), {
+  const tags = [customTagSyntax(options.onDropped ?? (() => undefined)), labTagSyntax(text)];
+  const marked = new Marked(htmlSyntax, ...tags, components, calloutSyntax(texts), codeSyntax(highlight, readMarker), {
     hooks: {
       processAllTokens(tokens) {
         onTokens?.(tokens);
@@ -118,14 +126,16 @@ export function parsePage(text: string, options: ParseOptions): Parent {
       },
     },
   });
-  return parseFragment(createElement('div', {}, ''), marked.parse(splitFrontMatter(text).body, { async: false }), {});
+  return parseFragment(createElement('div', {}, ''), withLabEndTags(marked.parse(splitFrontMatter(text).body, { async: false })), {});
 }
 
 export function renderMarkdown(text: string, options: RenderOptions = {}): Rendered {
   const { links = AS_WRITTEN, texts = SITE_TEXTS.en } = options;
   const found: string[] = [];
-  const root = parsePage(text, { ...options, onGeneratorSyntax: (start) => void found.push(start) });
-  filterHtml(root, links, texts);
+  const dropped = new Set<string>();
+  const onDropped = (name: string): void => void dropped.add(name);
+  const root = parsePage(text, { ...options, onDropped, onGeneratorSyntax: (start) => void found.push(start) });
+  filterHtml(root, links, texts, onDropped);
   if (options.title !== undefined) ensureTitle(root, options.title);
   // As on GitHub, a heading's ID has the name of its emoji.
   const named = nameHeadings(root);
@@ -133,6 +143,7 @@ export function renderMarkdown(text: string, options: RenderOptions = {}): Rende
   for (const node of prose) node.value = withEmoji(node.value);
   return {
     html: serialize(root),
+    dropped: [...dropped],
     headings: named.map((each) => ({ level: Number(each.tagName[1]), id: attributeOf(each, 'id')!, text: headingText(each) })),
     anchors: elementsIn(root).flatMap((element) => attributeOf(element, 'id') ?? []),
     generatorSyntax: found[0] ?? SHORTCODE.exec(prose.map(({ value }) => value).join('\n'))?.[0],

@@ -1,4 +1,5 @@
 /** Reloads the client CA bundles when their files change, without a restart (apiserver's dynamiccertificates). */
+import { parseCertificates } from '#client';
 import type { Certificate, Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { authenticationConfig } from '../bootstrap/authentication-config.ts';
@@ -25,11 +26,7 @@ export function followClientAuthorities(
 ): () => readonly Certificate[] {
   const { config } = core;
   let trusted: readonly Certificate[] | undefined;
-  const parse = (text: string): readonly Certificate[] => {
-    const cas = crypto.certificatesFromPem(text);
-    if (cas.length === 0) throw new Error('data does not contain any valid RSA or ECDSA certificates');
-    return cas;
-  };
+  const parse = (text: string): readonly Certificate[] => parseCertificates(crypto, text);
   const publish = (): void => {
     authenticationConfig(core).catch((error: unknown) => {
       core.log('error', `kube-system/extension-apiserver-authentication failed with : ${errorMessage(error)}`);

@@ -11,7 +11,7 @@ export interface Authorizer {
 
 const known: readonly string[] = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
-/** Paths that everyone may read, like the default of --authorization-always-allow-paths. */
+/** RBAC's `system:public-info-viewer` lets everyone read these. Here that holds even before the roles are cached, so that probes get answers. */
 const alwaysAllowedPaths: readonly string[] = ['/healthz', '/readyz', '/livez'];
 
 /**
@@ -46,7 +46,8 @@ export function createAuthorizer(modes: readonly string[], caches: WatchCaches, 
   return {
     authorize(attributes) {
       if (attributes.user.groups.includes('system:masters')) return { allowed: true, reason: '' };
-      if (!attributes.isResource && alwaysAllowedPaths.includes(attributes.path)) return { allowed: true, reason: '' };
+      if (!attributes.isResource && modes.includes('RBAC') && alwaysAllowedPaths.includes(attributes.path))
+        return { allowed: true, reason: '' };
       const reasons: string[] = [];
       for (const authorize of authorizers) {
         const decision = authorize(attributes);

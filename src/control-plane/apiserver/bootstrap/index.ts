@@ -107,7 +107,6 @@ const active: readonly string[] = Object.freeze([
   'start-cluster-authentication-info-controller',
   'start-kube-apiserver-identity-lease-controller',
   'bootstrap-controller',
-  'generic-apiserver-start-informers',
   'crd-informer-synced',
   'priority-and-fairness-config-producer',
   'start-kubernetes-service-cidr-controller',

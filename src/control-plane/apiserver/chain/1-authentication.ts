@@ -3,7 +3,7 @@
  * without credentials is anonymous, and one with invalid credentials gets 401.
  */
 import { failure, unauthorized } from '#apimachinery';
-import { certificateProblemText } from '#client';
+import { certificateProblems } from '#client';
 import { header, type HeaderPairs, type Peer } from '#host';
 import { bootstrapTokenUser } from '../authentication/bootstrap-token.ts';
 import { bridgeIdentityOf, maySendLabHeaders, trustedLeaf } from '../authentication/bridge.ts';
@@ -57,7 +57,7 @@ export function directUser(core: Core, headers: HeaderPairs, peer: Peer | undefi
   const found = token ? userOfToken(core, token, core.config.audiences, nowMs) : { problems: [] };
   if ('user' in found) return withGroup(found.user, 'system:authenticated');
   // An expired or untrusted certificate is rejected, not treated as anonymous.
-  const problems = peer?.certificateProblem ? [...found.problems, certificateProblemText(peer.certificateProblem)] : found.problems;
+  const problems = [...certificateProblems(peer?.certificateProblem, core.config.requestHeaderCas.length > 0), ...found.problems];
   if (problems.length > 0) core.failures.unauthenticated(problems);
   if (problems.length > 0 || !core.config.anonymous) throw unauthorized();
   return withGroup({ name: 'system:anonymous', groups: [] }, 'system:unauthenticated');

@@ -1,6 +1,6 @@
 /**
- * Serves LIST requests. It reads from the watch cache if the request's resourceVersion allows that. Otherwise it reads from etcd, in pages
- * with continue tokens.
+ * Serves LIST requests. It reads from the watch cache if the request's resourceVersion allows that. An exact revision, and so every page
+ * after the first, comes from etcd.
  */
 import { apiVersionOf, storagePrefixOf, type Kind } from '#api';
 import {
@@ -37,14 +37,20 @@ const continueExpired =
   'Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted ' +
   'between the time the first chunk was returned and now may show up in the list.';
 
-async function listFromCache(core: Core, kind: Kind, selection: Selection, minRevision: number): Promise<ListResult> {
+async function listFromCache(core: Core, kind: Kind, selection: Selection, minRevision: number, limit = 0): Promise<ListResult> {
   const cache = core.caches.of(kind);
   await cache.waitFor(minRevision);
   const { revision } = cache;
   const candidates = cache.list(selection.scope);
   core.work?.scanned(candidates.length);
   const items = candidates.filter((version) => selection.matches(version.trimmed));
-  return { kind, metadata: { resourceVersion: String(revision) }, items };
+  const metadata: ListMeta = { resourceVersion: String(revision) };
+  const last = items[limit - 1];
+  if (!last || last === candidates.at(-1)) return { kind, metadata, items };
+  const prefix = storagePrefixOf(kind, selection.scope.namespace);
+  metadata.continue = formatContinueToken({ revision, start: `${last.key.slice(prefix.length)}\0` });
+  if (!selection.hasSelector) metadata.remainingItemCount = items.length - limit;
+  return { kind, metadata, items: items.slice(0, limit) };
 }
 
 /** The most etcd pages to read while filling one page of matching objects. */
@@ -102,6 +108,7 @@ async function listNextPage(core: Core, kind: Kind, selection: Selection, option
     return await listFromEtcd(core, kind, selection, options, Math.max(0, revision), start);
   } catch (error) {
     if (isEtcdError(error, 'compacted')) throw expiredContinue(start);
+    if (isEtcdError(error, 'futureRevision')) throw resourceVersionTooLarge(String(revision), String(await core.store.currentRevision()));
     throw error;
   }
 }
@@ -139,11 +146,11 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   if (isExact) return listAtRevision(core, kind, selection, options);
   if (resourceVersion !== '') return listFromCache(core, kind, selection, Number(resourceVersion));
   // `of` starts the kind's watch cache if it isn't running. Do that before listing, so that a watch can resume from the list's revision.
-  core.caches.of(kind);
-  if (limit > 0) return listFromEtcd(core, kind, selection, options, 0, '');
+  const cache = core.caches.of(kind);
+  if (limit > 0 && (!cache.isSynced || cache.refusal)) return listFromEtcd(core, kind, selection, options, 0, '');
   // ConsistentListFromCache: get the current revision from etcd, then wait for the cache to reach it.
   try {
-    return await listFromCache(core, kind, selection, await core.store.currentRevision());
+    return await listFromCache(core, kind, selection, await core.store.currentRevision(), limit);
   } catch (error) {
     // The cache is lagging or isn't ready, so read from etcd.
     if (!isResourceVersionTooLarge(error) && !isTooManyRequests(error)) throw error;

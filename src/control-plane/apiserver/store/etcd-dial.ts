@@ -37,6 +37,8 @@ const dialling = (cause: string): string => `transport: Error while dialing: ${c
 /** Returns gRPC's message for a failed connection to `address`. */
 function transportError(error: NetworkError, address: string): string {
   if (error.kind === 'server-expects-tls') return 'error reading server preface: EOF';
+  // In TLS 1.3, a client learns only after its handshake that the server has refused its certificate.
+  if (error.message.startsWith('remote error: ')) return `error reading server preface: ${error.message}`;
   if (error.code === 'EPROTO') return `transport: authentication handshake failed: ${error.message}`;
   const { message, reason = message } = requestErrorOf(error, 'GET', address, address) as Error & { reason?: string };
   return dialling(reason);

@@ -3,6 +3,9 @@
  * Watches and lists with resourceVersion=0 keep working while etcd is unreachable. But if etcd answers for 30 seconds that it has no
  * leader, the cache ends its watchers and refuses clients until it has listed again. The server itself keeps reading the old objects, as a
  * real one reads its informers. If the etcd watch's revision is compacted, the cache also relists and ends its watchers.
+ *
+ * Nothing tells the cache that etcd was restored from a snapshot. Its watch waits for etcd to reach the old revision again, so it keeps
+ * the lost objects, and never sees the changes up to that revision.
  */
 import { storagePrefixOf, type Kind } from '#api';
 import type { etcd } from '#contracts';
@@ -12,6 +15,7 @@ import { resourceVersionTooLarge, tooManyRequests } from '#apimachinery';
 import type { Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import type { ServerCosts } from '../costs/server-costs.ts';
+import { UnreadableValueError } from '../store/errors.ts';
 import { prefixEnd, type Etcd, type EtcdWatch } from '../store/etcd.ts';
 import { createRing, type Ring } from './ring.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
@@ -76,6 +80,14 @@ const resourceOf = ({ plural, group }: Kind): string => (group ? `${plural}.${gr
 const goTypeOf = ({ group, version, kind, ownSchema }: Kind): string =>
   ownSchema ? `${group}/${version}, Kind=${kind}` : `*${group.split('.')[0] || 'core'}.${kind}`;
 
+interface Saved {
+  readonly revision: number;
+  readonly values: ReadonlyMap<string, StoredValue>;
+}
+
+const hasSameVersions = ({ values }: Saved, kvs: readonly etcd.KeyValue[]): boolean =>
+  values.size === kvs.length && kvs.every(({ key, modRevision }) => values.get(key)?.modRevision === modRevision);
+
 class Cache implements WatchCache {
   private readonly snapshot: Snapshot;
   private readonly watchers: WatcherIndex = createWatcherIndex();
@@ -86,7 +98,9 @@ class Cache implements WatchCache {
   private stopped = false;
   private retry: Stop = () => undefined;
   /** The contents from a checkpoint, kept until the cache is filled. */
-  private saved: { readonly revision: number; readonly values: ReadonlyMap<string, unknown> } | undefined;
+  private saved: Saved | undefined;
+  /** The same contents, kept until they have been compared with etcd's. */
+  private unverified: Saved | undefined;
   /** When etcd first and last said that it has no leader. */
   private noLeader = { firstMs: -Infinity, lastMs: -Infinity };
   /** When the cache gave up on its contents, and why it hasn't listed again. */
@@ -109,7 +123,8 @@ class Cache implements WatchCache {
     const isKept = kind.kind !== 'Event';
     const revision = checkpoint.keep('revision', (): number | undefined => (this.isSynced ? this.revision : this.saved?.revision));
     const values = checkpoint.keepEach<unknown>('values', () => this.saved?.values ?? (isKept ? this.snapshot.entries() : []));
-    this.saved = revision === undefined ? undefined : { revision: isKept ? revision : 0, values };
+    this.saved = revision === undefined ? undefined : { revision: isKept ? revision : 0, values: values as Saved['values'] };
+    if (isKept) this.unverified = this.saved;
   }
 
   start(): Promise<void> {
@@ -122,7 +137,7 @@ class Cache implements WatchCache {
 
   private useSaved(synced: () => void): void {
     if (!this.saved || this.stopped) return;
-    this.replace([...this.saved.values.values()] as StoredValue[], this.saved.revision);
+    this.replace([...this.saved.values.values()], this.saved.revision);
     synced();
   }
 
@@ -130,11 +145,18 @@ class Cache implements WatchCache {
     const prefix = storagePrefixOf(this.kind);
     try {
       const answer = await this.etcd.range({ key: prefix, rangeEnd: prefixEnd(prefix) });
+      const { unverified } = this;
+      const isStale = unverified && !hasSameVersions(unverified, answer.kvs) && (await this.missedRestore(unverified));
+      this.unverified = undefined;
       if (this.stopped) return;
-      this.replace(answer.kvs, answer.header.revision);
+      if (isStale) this.useSaved(synced);
+      else this.replace(answer.kvs, answer.header.revision);
       synced();
       this.follow(synced);
     } catch (error) {
+      // A resumed etcd elects its leader again. Without the pause, the cluster's first requests don't wait for the next attempt.
+      if (this.saved && isEtcdError(error, 'leaderChanged')) return this.relist(synced);
+      if (error instanceof UnreadableValueError) this.reinitializing ??= { sinceMs: this.clock.monotonicMs() };
       if (this.reinitializing) this.noteFailedList(this.reinitializing, error);
       // A cache that has resumed from a lab snapshot has no watch yet, so only its list can show that the quorum is lost.
       else if (this.isSynced && isEtcdError(error, 'timeout') && this.outlastsNoLeader()) return this.reinitialize(synced);
@@ -142,9 +164,22 @@ class Cache implements WatchCache {
     }
   }
 
+  /** Whether etcd's history never had these contents. Such a cache stays stale, because resuming a lab snapshot must not cure it. */
+  private async missedRestore(saved: Saved): Promise<boolean> {
+    const prefix = storagePrefixOf(this.kind);
+    try {
+      const { kvs } = await this.etcd.range({ key: prefix, rangeEnd: prefixEnd(prefix), revision: saved.revision, keysOnly: true });
+      return !hasSameVersions(saved, kvs);
+    } catch (error) {
+      if (!isEtcdError(error, 'futureRevision', 'compacted')) throw error;
+      return isEtcdError(error, 'futureRevision');
+    }
+  }
+
   private noteFailedList(state: { problem?: string }, error: unknown): void {
     const problem = `failed to list ${goTypeOf(this.kind)}: ${errorMessage(error)}`;
-    if (problem === state.problem) return;
+    // A real list waits while etcd is away, so only an unreadable value is logged at each attempt.
+    if (problem === state.problem && !(error instanceof UnreadableValueError)) return;
     state.problem = problem;
     this.log('error', `cacher (${resourceOf(this.kind)}): unexpected ListAndWatch error: ${problem}; reinitializing...`, 'cacher.go:480');
   }
@@ -161,6 +196,7 @@ class Cache implements WatchCache {
   }
 
   private reinitialize(synced: () => void): void {
+    this.unverified = undefined;
     this.reinitializing = { sinceMs: this.clock.monotonicMs() };
     this.noLeader.lastMs = -Infinity;
     this.retryLater(() => {
@@ -192,6 +228,7 @@ class Cache implements WatchCache {
     this.snapshot.clear();
     for (const kv of values) this.snapshot.put(this.versionOf(kv));
     this.ring.reset(revision);
+    this.revision = revision;
     this.isSynced = true;
     this.generation++;
     if (wasSynced) this.watchers.endAll();
@@ -212,7 +249,9 @@ class Cache implements WatchCache {
         onEnd: (error) => {
           this.watch = undefined;
           if (isEtcdError(error, 'noLeader') && this.outlastsNoLeader()) return this.reinitialize(synced);
-          this.retryLater(() => (isCompacted ? void this.relist(synced) : this.follow(synced)));
+          // Watching on would only meet the unreadable value again, even after it has been deleted.
+          const needsList = isCompacted || error instanceof UnreadableValueError;
+          this.retryLater(() => (needsList ? void this.relist(synced) : this.follow(synced)));
         },
       },
     );

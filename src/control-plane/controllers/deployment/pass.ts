@@ -93,8 +93,9 @@ export class DeploymentPass {
 
   async #failCreation(name: string, error: unknown): Promise<never> {
     const failure = conditionFor('ReplicaSetCreateError', `Failed to create new replica set "${name}": ${errorMessage(error)}`);
-    await this.#report(failure);
+    // Record the Event first, because the status may be refused for the same reason.
     this.#context.events.event(this.#deployment, 'Warning', failure.reason, failure.message);
+    await this.#report(failure);
     throw error;
   }
 

@@ -4,9 +4,14 @@
  */
 import {
   eventRecorder,
+  explaining,
   informerFactory,
   LEADER_FLAGS,
   parseComponentFlags,
+  parseCertificates,
+  readFlagFile,
+  readKeyPair,
+  readPrivateKey,
   restClient,
   runLeaderComponent,
   SERVING_FLAGS,
@@ -24,7 +29,26 @@ import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 import { AccountToken, existingAccounts } from './account-token.ts';
 
-/** Reads the controllers' settings from the flags. Throws if the root CA file is missing. */
+function readRootCa({ files, crypto }: Process, path: string): string {
+  return explaining(`error parsing root-ca-file at ${path}`, () => {
+    const pem = readFlagFile(files, path);
+    parseCertificates(crypto, pem);
+    return pem;
+  });
+}
+
+/** Throws if an enabled controller can't use its key. The controllers read the files again whenever they sign. */
+function checkKeys(process: Process, settings: ControllerSettings, enabled: readonly ManagerController[]): void {
+  const { serviceAccountKeyFile, clusterSigningCertFile: certificate, clusterSigningKeyFile: key } = settings;
+  const isEnabled = (wanted: string): boolean => enabled.some(({ name }) => name === wanted);
+  if (serviceAccountKeyFile && isEnabled('serviceaccount-token-controller'))
+    explaining('error reading key for service account token controller', () => readPrivateKey(process, serviceAccountKeyFile));
+  if (!certificate || !key || !isEnabled('certificatesigningrequest-signing-controller')) return;
+  const context = `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${certificate}"`;
+  explaining(context, () => readKeyPair(process, 'csr-controller', certificate, key));
+}
+
+/** Reads the controllers' settings from the flags. Throws if the root CA file is unusable. */
 function settingsOf(flags: Flags, process: Process, { release, client }: LeadingContext): ControllerSettings {
   const rootCaFile = flags.get('root-ca-file');
   const attachmentCheckPeriodMs = flags.durationMs('attach-detach-reconcile-sync-period', 60_000);
@@ -32,7 +56,7 @@ function settingsOf(flags: Flags, process: Process, { release, client }: Leading
   return {
     release,
     clusterName: flags.get('cluster-name') ?? 'kubernetes',
-    rootCa: rootCaFile ? process.files.readText(rootCaFile) : process.crypto.certificatesToPem(client.config.rootCas ?? []),
+    rootCa: rootCaFile ? readRootCa(process, rootCaFile) : process.crypto.certificatesToPem(client.config.rootCas ?? []),
     allocateNodeCidrs: flags.on('allocate-node-cidrs', false),
     clusterCidr: flags.get('cluster-cidr') ?? '',
     serviceCidrs: flags.get('service-cluster-ip-range')?.split(',') ?? [],
@@ -92,9 +116,17 @@ const OLD_NAMES: Readonly<Record<string, string>> = {
   'ttl-after-finished': 'ttl-after-finished-controller',
 };
 
+const currentName = (name: string): string => OLD_NAMES[name] ?? name;
+
+/** Returns the words of `--controllers` that name none of these controllers. */
+export function unknownControllers(controllers: readonly ManagerController[], words: readonly string[]): readonly string[] {
+  const known = new Set(['*', ...controllers.map(({ name }) => name)]);
+  return words.filter((word) => !known.has(currentName(word.replace(/^-/, ''))));
+}
+
 /** Returns the controllers that `--controllers` selects. `name` enables one, `-name` disables one, and `*` enables all default ones. */
 export function enabledControllers(controllers: readonly ManagerController[], words: readonly string[]): readonly ManagerController[] {
-  const asked = words.map((word) => (word.startsWith('-') ? `-${OLD_NAMES[word.slice(1)] ?? word.slice(1)}` : (OLD_NAMES[word] ?? word)));
+  const asked = words.map((word) => (word.startsWith('-') ? `-${currentName(word.slice(1))}` : currentName(word)));
   return controllers.filter(({ name, disabledByDefault }) => {
     if (asked.includes(name)) return true;
     if (asked.includes(`-${name}`)) return false;
@@ -102,7 +134,8 @@ export function enabledControllers(controllers: readonly ManagerController[], wo
   });
 }
 
-async function startAll(process: Process, flags: Flags, leading: LeadingContext, controllers: readonly ManagerController[]): Promise<void> {
+/** It throws at once, instead of rejecting, if a file is unusable. */
+function startAll(process: Process, flags: Flags, leading: LeadingContext, controllers: readonly ManagerController[]): Promise<void> {
   const { clock, random, crypto, files, network } = process;
   const { telemetry, signal } = leading;
   const settings = settingsOf(flags, process, leading);
@@ -134,8 +167,12 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
     return made;
   };
   const wanted = flags.list('controllers');
-  const enabled = enabledControllers(availableIn(settings.release, controllers), wanted);
-  await Promise.all(
+  const available = availableIn(settings.release, controllers);
+  for (const word of unknownControllers(available, wanted))
+    telemetry.log('warning', `--controllers names "${word}", which is misspelled or a controller that the lab lacks`);
+  const enabled = enabledControllers(available, wanted);
+  checkKeys(process, settings, enabled);
+  return Promise.all(
     enabled.map(async (controller) => {
       const account = controller.account ?? controller.name;
       const client = await clientOf(account);
@@ -157,8 +194,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
         checkpoint,
       });
     }),
-  );
-  informers.start(signal);
+  ).then(() => informers.start(signal));
 }
 
 /**
@@ -176,6 +212,7 @@ export function controllerManager(controllers: readonly ManagerController[]): Pr
       name: 'kube-controller-manager',
       port: 10257,
       defaultRate: { qps: 20, burst: 30 },
+      startFailure: 'Error starting controllers',
       lead: (leading) => startAll(process, flags, leading, controllers),
     });
   };

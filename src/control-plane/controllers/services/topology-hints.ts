@@ -6,6 +6,7 @@
 import type { Endpoint, Node, Service } from '#api';
 import { milliValue } from '#apimachinery';
 import type { Release } from '#releases';
+import { CONTROL_PLANE_ROLE, MASTER_ROLE } from '#releases';
 import { isNodeReady } from '#rules';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -26,7 +27,7 @@ export function isTopologyAware({ metadata: { annotations } }: Service): boolean
 }
 
 const isCounted = ({ metadata: { labels = {} }, status }: Node): boolean =>
-  !('node-role.kubernetes.io/control-plane' in labels || 'node-role.kubernetes.io/master' in labels) && isNodeReady({ status });
+  !(CONTROL_PLANE_ROLE in labels || MASTER_ROLE in labels) && isNodeReady({ status });
 
 /** A fingerprint of the node fields that affect hints. */
 export const topologyOf = (node: Node): string => [node.metadata.labels?.[ZONE], isCounted(node), node.status?.allocatable?.['cpu']].join();

@@ -15,6 +15,8 @@ export interface EtcdClientOptions extends EndpointSettings {
   readonly user?: Credentials;
   /** Whether to repeat a read that was sent and failed with Unavailable. Default true. */
   readonly retriesReads?: boolean;
+  /** Called for each attempt of a call that a member answers with an error. Attempts count from 0, and streams have none. */
+  readonly onRefusal?: (error: RpcError, attempt: number) => void;
 }
 
 export interface EtcdCallOptions {
@@ -71,6 +73,7 @@ export interface EtcdClient {
 const RETRY_PAUSE_MS = 25;
 const RETRIES_MAX = 100;
 
+const deadlineExceeded = (): RpcError => new RpcError('DeadlineExceeded', 'context deadline exceeded');
 const isUnavailable = (error: unknown): error is RpcError => error instanceof RpcError && error.code === 'Unavailable';
 /** Whether etcd itself timed out. Such a call isn't retried, because that would only double the wait. */
 const isEtcdTimeout = (error: RpcError): boolean =>
@@ -86,6 +89,7 @@ class Caller {
     private readonly random: Random,
     readonly timeoutMs: number,
     private readonly login: Login,
+    private readonly onRefusal: EtcdClientOptions['onRefusal'],
   ) {}
 
   call<Response>(method: string, isRead: boolean, request: unknown, options: EtcdCallOptions = {}): Promise<Response> {
@@ -125,6 +129,8 @@ class Caller {
         return response;
       } catch (error) {
         if (endpoint) this.#recordFailure(endpoint, error);
+        const isRefusal = error instanceof RpcError && isFromEtcdServer(error);
+        if (isRefusal) this.onRefusal?.(error, attempt - 1);
         // If the deadline passes while dialing again, report the previous dial's error instead, as gRPC does.
         if (!endpoint && lastDialError && error instanceof RpcError && error.code === 'DeadlineExceeded') throw lastDialError;
         lastDialError = error instanceof NotSentError ? error : undefined;
@@ -132,7 +138,8 @@ class Caller {
           error instanceof NotSentError ||
           (isFromLearner(error) && this.endpoints.count > 1) ||
           (isRead && isUnavailable(error) && !isEtcdTimeout(error));
-        if (!mayRetry || attempt >= RETRIES_MAX || this.clock.monotonicMs() >= deadlineMs) throw error;
+        if (!mayRetry || attempt >= RETRIES_MAX) throw error;
+        if (this.clock.monotonicMs() >= deadlineMs) throw isRefusal ? deadlineExceeded() : error;
       }
       if (attempt >= this.endpoints.count) await this.#pause(deadlineMs, signal);
     }
@@ -143,7 +150,7 @@ class Caller {
     const picked = this.endpoints.pick();
     if (!(picked instanceof Promise)) return picked;
     return new Promise((resolve, reject) => {
-      const onTimeout = (): void => reject(new RpcError('DeadlineExceeded', 'context deadline exceeded'));
+      const onTimeout = (): void => reject(deadlineExceeded());
       const stop = this.clock.after(Math.max(1, deadlineMs - this.clock.monotonicMs()), onTimeout);
       picked.then(resolve, reject).finally(stop);
     });
@@ -204,8 +211,8 @@ class Caller {
 export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
   const endpoints = new Endpoints(options, options.random.below(options.endpoints.length));
   const login = createLogin(options.user, (request) => loginCaller.call('Auth/Authenticate', false, request));
-  const loginCaller = new Caller(endpoints, options.clock, options.random, options.timeoutMs ?? 10_000, noLogin);
-  const caller = new Caller(endpoints, options.clock, options.random, options.timeoutMs ?? 10_000, login);
+  const loginCaller = new Caller(endpoints, options.clock, options.random, options.timeoutMs ?? 10_000, noLogin, options.onRefusal);
+  const caller = new Caller(endpoints, options.clock, options.random, options.timeoutMs ?? 10_000, login, options.onRefusal);
   const read =
     <Request, Response>(method: string): Call<Request, Response> =>
     (request, limits) =>

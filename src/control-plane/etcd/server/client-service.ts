@@ -20,6 +20,12 @@ const HEALTH_CHECK = 'grpc.health.v1.Health/Check';
 const checkHealth = ({ service }: { service?: string }): Promise<{ status: string }> =>
   service ? Promise.reject(new RpcError('NotFound', 'unknown service')) : Promise.resolve({ status: 'SERVING' });
 
+/** In etcd 3.5, the refusal has the code Unavailable, so a client repeats a read for some seconds. */
+function learnerRefusal({ settings }: EtcdMember): RpcError {
+  const error = etcdError('notSupportedForLearner');
+  return settings.release.has('etcdLearnerRefusalIsFinal') ? error : new RpcError('Unavailable', error.message);
+}
+
 /** Whether a learner, which may be far behind, answers the call. */
 function isServedByLearner(method: string, request: unknown): boolean {
   if (method === 'Maintenance/Status' || method === 'Maintenance/Snapshot') return true;
@@ -42,7 +48,7 @@ function guarded(member: EtcdMember, callers: Callers, methods: Unary): Unary {
     Object.entries(methods).map(([name, method]) => [
       name,
       async (request: never, call: RpcCall): Promise<unknown> => {
-        if (member.isLearner && !isServedByLearner(name, request)) throw etcdError('notSupportedForLearner');
+        if (member.isLearner && !isServedByLearner(name, request)) throw learnerRefusal(member);
         if (!callers.isAuthEnabled) return method(request, call);
         // Logins and health checks need no credentials.
         if (name === 'Auth/Authenticate' || name === HEALTH_CHECK) return method(request, call);
@@ -63,7 +69,7 @@ export function clientService(
   costs?: MemberCosts,
 ): RpcService {
   const checkLearner = (): void => {
-    if (member.isLearner) throw etcdError('notSupportedForLearner');
+    if (member.isLearner) throw learnerRefusal(member);
   };
   return {
     unary: guarded(member, callers, {

@@ -122,7 +122,6 @@ export function leaseMethods(member: EtcdMember, leader: LeaderClient) {
       return { ...answer, header: member.header() };
     },
     async 'Lease/LeaseLeases'(): Promise<{ header: etcd.ResponseHeader; leases: readonly { id: string }[] }> {
-      await member.linearize();
       return { header: member.header(), leases: member.state.lessor.list().map(({ id }) => ({ id })) };
     },
   };

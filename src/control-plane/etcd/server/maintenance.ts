@@ -35,7 +35,6 @@ function storageStatusOf({ settings, state }: EtcdMember): Pick<etcd.StatusRespo
 
 function statusOf(member: EtcdMember): etcd.StatusResponse {
   const { store } = member.state;
-  const { term, commit } = member.raft;
   const errors = [
     ...(member.leaderId === '0' ? [etcdError('noLeader').message] : []),
     ...member.state.alarms().map(({ memberId, alarm }) => `memberID:${BigInt(`0x${memberId}`)} alarm:${alarm} `),
@@ -46,8 +45,8 @@ function statusOf(member: EtcdMember): etcd.StatusResponse {
     dbSize: store.size,
     dbSizeInUse: store.sizeInUse,
     leader: member.leaderId,
-    raftIndex: commit,
-    raftTerm: term,
+    raftIndex: member.raft.commit,
+    raftTerm: member.applier.appliedTerm,
     raftAppliedIndex: member.applier.appliedIndex,
     errors,
     isLearner: member.isLearner,

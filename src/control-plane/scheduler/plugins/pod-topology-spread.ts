@@ -3,7 +3,7 @@
  * ones (ScheduleAnyway) score them. A pod without constraints gets the cluster's default soft constraints, by hostname and by zone.
  */
 import type { Node, Pod } from '#api';
-import { selectorFromLabelSelector, selectorFromMap, controllerOf, type LabelSelector, type Selector } from '#apimachinery';
+import { selectorFromLabelSelector, selectorFromMap, type LabelSelector, type Selector } from '#apimachinery';
 import { findUntoleratedTaint, matchesNodeAffinity } from '#rules';
 import type { ClusterEvent } from '../cluster-event.ts';
 import { MAX_NODE_SCORE, unresolvable, unschedulable, type CycleState, type Handle, type Plugin } from '../framework.ts';
@@ -58,7 +58,7 @@ function constraintsOf(pod: Pod, whenUnsatisfiable: 'DoNotSchedule' | 'ScheduleA
     }));
 }
 
-/** Returns the cluster's default constraints, which only apply to a pod that belongs to a Service or a ReplicaSet. */
+/** Returns the cluster's default constraints, which only apply to a pod that belongs to a Service, or to a controller of replicas. */
 function defaultConstraints(pod: Pod, handle: Handle): Constraint[] {
   const namespace = pod.metadata.namespace ?? '';
   const labels: Record<string, string> = {};
@@ -66,9 +66,7 @@ function defaultConstraints(pod: Pod, handle: Handle): Constraint[] {
     const selector = service.spec?.selector as Record<string, string> | undefined;
     if (selector && Object.keys(selector).length && selectorFromMap(selector).matches(pod.metadata.labels)) Object.assign(labels, selector);
   }
-  const owner = controllerOf(pod);
-  const replicaset = owner?.kind === 'ReplicaSet' ? handle.replicasets.get(`${namespace}/${owner.name}`) : undefined;
-  const selector = replicaset?.spec?.selector as LabelSelector | undefined;
+  const selector = handle.ownerSelectorOf(pod);
   if (!selector && !Object.keys(labels).length) return [];
   const merged = selectorFromLabelSelector({
     matchLabels: { ...labels, ...selector?.matchLabels },

@@ -1,8 +1,8 @@
 /** Adds the buttons for `{{copy}}`, `{{open}}`, keystrokes and file edits, and highlights the lines that a fence names. */
+import type { ScenarioTexts } from '#texts/en/scenario.ts';
 import { create, createButton, createHost, setText } from '../elements.ts';
 import type { Reply } from '../frame-link.ts';
 import type { ScenarioLink } from '../scenario-link.ts';
-import type { Texts } from './texts.ts';
 
 const ACTIONS = ['copy', 'open', 'edit', 'keys'] as const;
 const NAME_LENGTH = 80;
@@ -10,7 +10,7 @@ const RANGES_MAX = 100;
 
 const textIn = (code: HTMLElement): string => code.textContent.replace(/\n$/, '');
 
-async function copy(code: HTMLElement, texts: Texts): Promise<string> {
+async function copy(code: HTMLElement, texts: ScenarioTexts): Promise<string> {
   try {
     await navigator.clipboard.writeText(textIn(code));
     return texts.copied;
@@ -29,7 +29,7 @@ async function callLab(action: 'open' | 'edit' | 'keys', code: HTMLElement, butt
   return edited.error ? edited : link.call('files.open', [path], button);
 }
 
-export function addAction(code: HTMLElement, link: ScenarioLink, texts: Texts, sheet: CSSStyleSheet): HTMLElement[] {
+export function addAction(code: HTMLElement, link: ScenarioLink, texts: ScenarioTexts, sheet: CSSStyleSheet): HTMLElement[] {
   const action = ACTIONS.find((each) => each === code.dataset['tabernetesAction']);
   if (!action) return [];
   const status = create('span', { role: 'status' });

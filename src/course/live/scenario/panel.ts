@@ -1,6 +1,6 @@
 /** A row with a status and a button, and a script's output below it. It shows both the setup and the check. */
+import type { ScenarioTexts } from '#texts/en/scenario.ts';
 import { create, createButton, createHost, setText } from '../elements.ts';
-import type { Texts } from './texts.ts';
 
 export interface Status {
   readonly tone: 'new' | 'running' | 'done' | 'empty' | 'failed';
@@ -32,7 +32,7 @@ export class Panel {
   readonly #output = create('pre', { tabIndex: 0 });
   readonly #details: HTMLDetailsElement;
 
-  constructor(kind: 'setup' | 'check', label: string, texts: Texts, sheet: CSSStyleSheet, onClick: () => Promise<void>) {
+  constructor(kind: 'setup' | 'check', label: string, texts: ScenarioTexts, sheet: CSSStyleSheet, onClick: () => Promise<void>) {
     const button = createAction(label, onClick);
     this.#details = create('details', { hidden: true }, create('summary', { textContent: texts.output }), this.#output);
     const row = kind === 'check' ? [button, this.#status] : [this.#status, button];

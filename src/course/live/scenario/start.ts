@@ -4,6 +4,8 @@
  */
 import { siteTheme, type ScenarioSetup } from '#embedding';
 import type { Verdict } from '#scenarios';
+import { inLanguage } from '#texts/bundled.ts';
+import { SCENARIO_TEXTS, type ScenarioTexts } from '#texts/en/scenario.ts';
 import { readAppearance } from '../appearance.ts';
 import { create, createSheet, setVariables } from '../elements.ts';
 import { scenarioPage } from '../page-code.ts';
@@ -12,7 +14,6 @@ import shadowCss from '../shadow.css?inline';
 import { addAction, highlightLines } from './code-actions.ts';
 import { Panel, type Status } from './panel.ts';
 import panelCss from './panel.css?inline';
-import { textsIn, type Texts } from './texts.ts';
 import { passedSteps, tickContents } from './ticks.ts';
 
 /** The addresses of the scenario's machines, as in `HOSTS`. */
@@ -20,7 +21,7 @@ const HOST_LINK = /^https?:\/\/172\.30\.[12]\.2[:/]/;
 
 type Update = (passed: ReadonlySet<string>) => void;
 
-function setupStatus(setup: ScenarioSetup | undefined, texts: Texts): Status {
+function setupStatus(setup: ScenarioSetup | undefined, texts: ScenarioTexts): Status {
   if (!setup) return { tone: 'new', text: texts.starting };
   const { state, output } = setup;
   if (state === 'running') return { tone: 'running', text: texts.running };
@@ -31,7 +32,7 @@ function setupStatus(setup: ScenarioSetup | undefined, texts: Texts): Status {
   return { tone: state === 'unfinished' ? 'empty' : 'failed', text: texts[state], output: output || undefined };
 }
 
-function createCheck(page: HTMLElement, link: ScenarioLink, texts: Texts, sheet: CSSStyleSheet): Panel {
+function createCheck(page: HTMLElement, link: ScenarioLink, texts: ScenarioTexts, sheet: CSSStyleSheet): Panel {
   const panel: Panel = new Panel('check', texts.check, texts, sheet, async () => {
     panel.show({ tone: 'running', text: texts.checking });
     const { result, error } = await link.call('scenario.verify', [Number(page.dataset['tabernetesPage'])]);
@@ -49,7 +50,7 @@ function createCheck(page: HTMLElement, link: ScenarioLink, texts: Texts, sheet:
 
 /** Adds the controls to a page. Returns a function that updates them. */
 function enhance(page: HTMLElement, link: ScenarioLink, sheet: CSSStyleSheet): Update {
-  const texts = textsIn(link.language());
+  const texts = inLanguage(SCENARIO_TEXTS, link.language());
   const check = 'tabernetesVerify' in page.dataset ? createCheck(page, link, texts, sheet) : undefined;
   let wasPassed: boolean | undefined;
   const setup = new Panel('setup', texts.startOver, texts, sheet, async () => {
@@ -102,7 +103,7 @@ export function startScenarios(link: ScenarioLink): void {
   const updates = new WeakMap<HTMLElement, Update>();
   link.render = () => {
     const passed = passedSteps(link.folder);
-    tickContents(passed, textsIn(link.language()).passed);
+    tickContents(passed, inLanguage(SCENARIO_TEXTS, link.language()).passed);
     const page = scenarioPage();
     if (!page) return;
     if (!updates.has(page)) updates.set(page, enhance(page, link, sheet));

@@ -2,6 +2,8 @@
 import type { Changes } from '../table.ts';
 
 export const COMPONENTS_CHANGES = {
+  /** A leader reads its Lease before it releases it. */
+  readsLeaseBeforeRelease: '1.34',
   coordinatedLeadershipFlags: '1.34',
   kubeletLegacyFlagsRemoved: '1.34',
   /** Preemption doesn't look for victims on a node that is too small even when it's empty. */

@@ -7,14 +7,17 @@ export const ETCD_CHANGES = {
   etcdFrequentSnapshots: '1.34',
   etcdV2Removed: '1.34',
   etcdStorageVersion: '1.34',
+  etcdLearnerRefusalIsFinal: '1.34',
   /** Only etcdutl works on snapshot files and data directories. */
   etcdctlOfflineCommandsRemoved: '1.34',
-  /** Statuses and hashes have more columns, and `defrag` and `snapshot save` report more. */
+  /** Statuses and hashes have more columns, and `defrag`, `member add` and `snapshot save` report more. */
   etcdctlDetailedOutput: '1.34',
   etcdctlRangeDeleteDelay: '1.34',
   etcdctlRevisionFilters: '1.34',
   etcdctlMessageLimits: '1.34',
   etcdctlSpacedHelp: '1.34',
+  /** `etcdutl snapshot restore` no longer requires `--data-dir`. */
+  etcdutlDefaultDataDir: '1.34',
   etcdutlHashKv: '1.34',
   etcdutlCountsLiveKeys: '1.34',
   etcdReportsDefaultQuota: '1.35',

@@ -3,6 +3,7 @@ import type { Changes } from '../table.ts';
 
 export const FEATURE_GATES = {
   KubeletCgroupDriverFromCRI: '1.33',
+  DetectCacheInconsistency: '1.34',
   DynamicResourceAllocation: '1.34',
   KubeletServiceAccountTokenForCredentialProviders: '1.34',
   MatchLabelKeysInPodTopologySpreadSelectorMerge: '1.34',

@@ -3,19 +3,15 @@ import { withCurrentVersion } from '#spec';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
 import type { Task, TaskHead } from '../../engine/file/task.ts';
+import { translationOf } from '../translations.ts';
 
-/** The files of one language, by their paths below this folder. */
-type Files = Readonly<Record<string, string>>;
-
-const languages: Readonly<Record<string, () => Promise<Files>>> = {
-  en: () => import('./english-tasks.ts').then(({ files }) => files),
-  de: () => import('./german-tasks.ts').then(({ files }) => files),
-};
+const filesOf = (language: string): Promise<Readonly<Record<string, string>>> | undefined =>
+  language === 'en' ? import('./english-tasks.ts').then(({ files }) => files) : translationOf(language)?.tasks();
 
 /** The text and the file name of each task, by its ID. */
 export async function textsOf(language: string): Promise<ReadonlyMap<string, readonly [string, string]>> {
-  const files = Object.entries((await languages[language]?.()) ?? {});
-  return new Map(files.map(([path, text]) => [/([^/.]+)[^/]*$/.exec(path)![1]!, [text, `tasks/${path.slice(2)}`]]));
+  const files = Object.entries((await filesOf(language)) ?? {});
+  return new Map(files.map(([path, text]) => [/([^/.]+)[^/]*$/.exec(path)![1]!, [text, `tasks/${path.split('/').slice(-2).join('/')}`]]));
 }
 
 const bothTexts = (language: string) => Promise.all([textsOf('en'), language === 'en' ? undefined : textsOf(language)]);

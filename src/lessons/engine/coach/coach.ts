@@ -181,9 +181,10 @@ export class Coach {
   }
 
   restore({ path, ran, namespace = 'default', ...health }: CoachMark): void {
+    const isResumed = this.#index < 0;
     this.#index = path.step;
     this.#started = undefined;
-    this.#typed.restore(path.step, ran, namespace);
+    this.#typed.restore(path.step, ran, namespace, isResumed);
     this.#early.forget();
     this.#path.restore(path);
     this.#health.mark = health;

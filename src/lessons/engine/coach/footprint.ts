@@ -33,6 +33,10 @@ export function linesOf(step: Step & { readonly setup?: readonly Play[] }, textO
   return [...commandsOf(step).map(({ text }) => filled(text, textOf)), ...linesOfPlays(plays, textOf)];
 }
 
+/** The commands with which a step's button removes what an earlier try has left, before it does its own work. */
+export const cleanupLines = ({ act }: Step, textOf: TextOf): string[] =>
+  linesOfPlays(act?.plays.filter((play) => play.do === 'run' && play.isCleanup) ?? [], textOf);
+
 export const setupLines = ({ setup }: Lesson, textOf: TextOf = unfilled): string[] => linesOfPlays(setup, textOf);
 
 export const tokensOf = (texts: readonly string[]): Set<string> =>

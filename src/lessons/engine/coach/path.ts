@@ -9,7 +9,7 @@ import { COMPONENT_USERS } from '../inspections.ts';
 import { requestOf } from '../requests.ts';
 import type { Values } from '../values.ts';
 import type { Departure, Effect } from './advice.ts';
-import { linesOf, namedByChecks, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
+import { cleanupLines, linesOf, namedByChecks, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
 import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, outagesOf, type Intent, type Outage } from './machines.ts';
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
@@ -113,9 +113,13 @@ export class Path {
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
-      // The commands whose deletions are expected. That excludes the "Your turn" setup, and commands that the lesson shows being forbidden.
+      // The commands whose deletions are expected. That excludes the "Your turn" setup, commands that the lesson shows being forbidden,
+      // and the previous button's cleanup, because that step has created those objects again.
       lines: recent
-        .flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf))
+        .flatMap((each) => {
+          const cleanup = each === before ? cleanupLines(each, this.textOf) : [];
+          return linesOf({ ...each, setup: [] }, this.textOf).filter((line) => !cleanup.includes(line));
+        })
         .filter((line) => !refused.includes(line))
         .concat(pending),
       naming: recent.flatMap((each) => linesOf({ ...each, solutions: each.solutions.slice(0, 1) }, this.textOf)),

@@ -41,6 +41,8 @@ export class TypedLines {
   namespace = 'default';
   /** The IDs of the step's commands that the learner has run, by step. */
   #ran = new Map<number, Set<string>>();
+  /** The step at which a stored attempt has resumed. It was saved at its last change, so `#ran` may lack that command and later ones. */
+  #resumedStep: number | undefined;
   #lines: TypedRecord['lines'] = [];
   #recent: TypedRecord['recent'] = [];
   #refusals = new Map<string, number>();
@@ -99,6 +101,7 @@ export class TypedLines {
   /** Forgets which commands of a step have run, because it begins again. */
   begin(step: number): void {
     this.#ran.delete(step);
+    this.#resumedStep = undefined;
     this.#cached = undefined;
   }
 
@@ -114,8 +117,9 @@ export class TypedLines {
     );
   }
 
-  restore(step: number, ran: ReadonlySet<string>, namespace: string): void {
+  restore(step: number, ran: ReadonlySet<string>, namespace: string, isResumed: boolean): void {
     this.#ran = new Map([[step, new Set(ran)]]);
+    if (isResumed) this.#resumedStep = step;
     this.namespace = namespace;
     this.#lines = this.#lines.filter((line) => line.step < step);
     this.#requests = new LineRequests();
@@ -159,11 +163,12 @@ export class TypedLines {
     const earlier = this.#lines.flatMap((line) =>
       !line.hasFailed ? line.calls : line.nearMiss && hasTakenEffect(line, line.nearMiss) ? [line.nearMiss.typed] : [],
     );
+    const mayHaveRunMore = step === this.#resumedStep && command.exitCode === 0;
     const verdict = verdictOf(command, plan, {
       ran,
       strayCalls,
       earlier,
-      hasOwnSolution: hasOwnFault || this.hasOwnSolutionIn(step),
+      canTellSkipped: !hasOwnFault && !mayHaveRunMore && !this.hasOwnSolutionIn(step),
       namespace: this.namespace,
     });
     const line = { ...verdict, command, step, plan, candidates: this.#requests.noteEnd(command, verdict.calls) };

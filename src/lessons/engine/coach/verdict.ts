@@ -16,8 +16,8 @@ import { closestCall, closestMatch } from './similarity/measure.ts';
 export interface Progress {
   /** The IDs of the step's commands that have run. State saved by earlier releases has whole lines instead. */
   readonly ran: ReadonlySet<string>;
-  /** Whether the learner has made a change with a command of their own, which may have replaced one of the step's commands. */
-  readonly hasOwnSolution: boolean;
+  /** Whether a command that `ran` lacks was really skipped. The learner may have done it in another way, or just before a reload. */
+  readonly canTellSkipped: boolean;
   /** The learner's calls that created an extra object, or changed a different object than the step's command does. */
   readonly strayCalls: readonly Call[];
   /** The recent calls that have succeeded in changing something, in any step. */
@@ -334,7 +334,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   // A `source` command from an earlier step doesn't count as skipped, because its variables are still set.
   const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =
-    last && !progress.hasOwnSolution ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...result, hasFailed }) : [];
+    last && progress.canTellSkipped ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...result, hasFailed }) : [];
   const nearDue = unknown
     .flatMap((call) => closestMatch('related', call, due ? [due] : [], result) ?? [])
     .find((each) => !nearMiss && !isUnrelated(each) && counts(each));

@@ -1,5 +1,6 @@
 /** Reads an author's lessons and tasks. Each uses its path or URL as its ID, so two files never share progress. */
 import { ignoreFailure } from '#stdlib';
+import { readFigure } from '../file/figure.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson, readLessonHead } from '../file/read-lesson.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../file/read-task.ts';
@@ -25,6 +26,7 @@ function reader<T extends object>(
 }
 
 export const ownLesson = reader<Lesson>(readLesson, translateLesson);
+export const ownFigure = reader<Lesson>(readFigure, translateLesson);
 export const ownTask = reader<Task>(readTask, translateTask);
 
 /**

@@ -34,7 +34,7 @@ export function setsOwnPace({ introduction, steps }: Lesson): boolean {
 }
 
 export function readOutput(field: Field): Output {
-  const fields = field.fields('marks', 'mark', 'pattern', 'says', 'fails', 'runs-until-stopped', 'ready', 'waiting');
+  const fields = field.fields('marks', 'mark', 'pattern', 'says', 'fails', 'runs-until-stopped', 'any-order', 'ready', 'waiting');
   const { marks, mark, pattern, ready } = fields;
   if (marks) (mark ?? pattern ?? fields.says)?.fail('move this into the list "marks"');
   const search = readSearch(mark, pattern);
@@ -45,6 +45,7 @@ export function readOutput(field: Field): Output {
     ...(marks && { marks: marks.list().map(readMark) }),
     fails: fields.fails?.flag() ?? false,
     runsUntilStopped: fields['runs-until-stopped']?.flag() ?? false,
+    ...(fields['any-order']?.flag() && { isIndependent: true }),
     ...(ready && { ready: { when: readExpression(ready.text(), ready.place), says: field.need(fields, 'waiting').text() } }),
   };
 }

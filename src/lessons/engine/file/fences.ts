@@ -6,7 +6,7 @@ const FENCED = ['guess', 'act', 'checks', 'solution', 'trick'] as const;
 /** Block names that could also be a code sample's language. Such a block counts as the lab's only if it starts with one of these fields. */
 const FIRST_FIELDS = {
   scene: /^\s*(?:show|large|node|pod|service|workload|file|replay|focus|parts|details|command|key|field|visitors|availability):/,
-  output: /^\s*(?:marks?|pattern|says|fails|runs-until-stopped|ready|waiting):/,
+  output: /^\s*(?:marks?|pattern|says|fails|runs-until-stopped|any-order|ready|waiting):/,
   review: /^\s*ask:/,
   task: /^\s*setup:/,
 } as const;

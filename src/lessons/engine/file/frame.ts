@@ -45,6 +45,9 @@ export function readFrame(fields: Fields): Omit<Frame, 'introduction'> {
   };
 }
 
+const readSceneDetails = (field: Field): Scene['details'] =>
+  (field.isList ? field.list() : [field]).map((each) => each.oneOf(SCENE_DETAILS));
+
 /** Reads a `scene`, the visualization beside a step. If it has no `show` field, it extends the lesson's scene. `details` always carry over. */
 export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }): Scene {
   const {
@@ -68,14 +71,15 @@ export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }
   if (list && (key ?? replay)) list.fail('a step opens only one of a `list`, a `key` and a `replay`');
   const shown = show?.oneOf(SCENES) ?? lessonScene.show;
   const drawn = parts ? readParts(parts) : lessonScene.parts;
+  const added = details ? readSceneDetails(details) : lessonScene.details;
   return {
     ...(shown === lessonScene.show ? lessonScene : { show: shown, ...(lessonScene.details && { details: lessonScene.details }) }),
     ...Object.fromEntries(Object.entries(names).map(([name, value]) => [name, readTemplate(value.text(), value.place)])),
     ...(focus && { focus: readFocus(focus) }),
     ...(parts && { parts: drawn }),
-    ...(reveals && { reveals: readReveals(reveals, drawn) }),
+    ...(reveals && { reveals: readReveals(reveals, drawn, added) }),
     ...(list && { list: list.oneOf([...RESOURCES.keys()]) }),
-    ...(details && { details: (details.isList ? details.list() : [details]).map((each) => each.oneOf(SCENE_DETAILS)) }),
+    ...(details && { details: added }),
     ...(key && { etcd: { key: key.text(), field: path?.text() } }),
     ...(large && { large: large.oneOf(['terminal', 'scene'] as const) }),
     ...(replay && { replay: replay.oneOf(REPLAYS) }),

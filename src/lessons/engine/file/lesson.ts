@@ -42,6 +42,8 @@ export interface Output {
   /** Whether the command is meant to fail. */
   readonly fails: boolean;
   readonly runsUntilStopped: boolean;
+  /** Set if the command doesn't need the step's earlier commands. */
+  readonly isIndependent?: true;
   /** The Run button waits until `when` is true, and shows `says` in the meantime. */
   readonly ready?: { readonly when: CelProgram; readonly says: string };
 }
@@ -92,7 +94,13 @@ export type Block =
 
 /** One action in a lesson's setup, a step's button or a solution. */
 export type Play =
-  | { readonly do: 'run'; readonly line: Template; readonly mayFail: boolean }
+  | {
+      readonly do: 'run';
+      readonly line: Template;
+      readonly mayFail: boolean;
+      /** Set if it only deletes what an earlier try has left, so that the step can create it again. */
+      readonly isCleanup?: true;
+    }
   | {
       readonly do: 'fault' | 'end';
       readonly name: string;
@@ -222,7 +230,7 @@ export interface Scene {
   readonly focus?: readonly Target[];
   /** The components and pods that the Cluster scene draws. These targets have no values. */
   readonly parts?: readonly Target[] | 'all';
-  /** The `parts` that are left out until the step's answer is locked. */
+  /** The `parts` and `details` that are left out until the step's answer is locked. */
   readonly reveals?: readonly string[];
   /** What the Cluster scene adds to its tiles. */
   readonly details?: readonly SceneDetail[];

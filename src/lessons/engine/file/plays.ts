@@ -68,8 +68,13 @@ function readPlay(field: Field): Play {
   if (names.includes('cluster')) return { do: 'cluster', spec: readCluster(field.need(field.fields('cluster'), 'cluster')) };
   if (names.includes('remove')) return { do: 'remove', machine: template(field.need(field.fields('remove'), 'remove')) };
   if (names.includes('run')) {
-    const fields = field.fields('run', 'may-fail');
-    return { do: 'run', line: template(field.need(fields, 'run')), mayFail: fields['may-fail']?.text() === 'true' };
+    const fields = field.fields('run', 'may-fail', 'cleanup');
+    return {
+      do: 'run',
+      line: template(field.need(fields, 'run')),
+      mayFail: fields['may-fail']?.text() === 'true',
+      ...(fields.cleanup?.flag() && { isCleanup: true }),
+    };
   }
   if (names.includes('wait')) {
     const { wait, until } = field.fields('wait', 'until');

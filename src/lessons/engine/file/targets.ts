@@ -54,12 +54,12 @@ export function readParts(field: Field): Target[] | 'all' {
   return parts;
 }
 
-/** Reads a scene's `reveals`, which are among its `parts`. */
-export function readReveals(field: Field, parts: readonly Target[] | 'all' | undefined): string[] {
+/** Reads a scene's `reveals`, which are among its `parts` and `details`. */
+export function readReveals(field: Field, parts: readonly Target[] | 'all' | undefined, details: readonly string[] = []): string[] {
   const drawn = typeof parts === 'object' ? parts.map(({ target }) => outlineOf(target)) : [];
   const names = (field.isList ? field.list() : [field]).map((each) => each.text());
-  const missing = names.find((name) => !drawn.includes(name));
-  return missing === undefined ? names : field.fail(`"${missing}" isn't in the step's \`parts\``);
+  const missing = names.find((name) => !drawn.includes(name) && !details.includes(name));
+  return missing === undefined ? names : field.fail(`"${missing}" isn't in the step's \`parts\` or \`details\``);
 }
 
 function readNote(field: Field): Template {

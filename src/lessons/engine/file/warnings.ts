@@ -1,4 +1,5 @@
-/** Warns about links, targets and `about` entries that name nothing on the cluster map. They don't keep the lesson from opening. */
+/** Warns about links, targets, checklist rows and `about` entries that name nothing on the cluster map. They don't keep the lesson from opening. */
+import { completeSpec, planMachines } from '#spec';
 import type { Problem } from './lesson-error.ts';
 import type { Lesson, Step, Target } from './lesson.ts';
 import { outlineOf } from './targets.ts';
@@ -56,10 +57,18 @@ function isKnownTarget(outline: string, commands: ReadonlySet<string>): boolean 
   return outline.split('/').every((name) => name.includes('*') || name === 'kubectl' || isKnown(name.replace(/-$/, ''), commands));
 }
 
+/** Returns the IDs of the checklist rows that aren't machines of the cluster. The map labels only machines with their results. */
+function rowsWithoutMachine(steps: readonly Step[], cluster: Lesson['cluster']): string[] {
+  const rows = steps.flatMap(({ guess }) => (guess?.kind === 'rows' && guess.isChecklist ? guess.rows : []));
+  if (rows.length === 0) return [];
+  const machines = planMachines(completeSpec(cluster)).map(({ name }) => name);
+  return rows.map(({ id }) => id).filter((id) => !machines.includes(id));
+}
+
 export function warningsOf(
   text: string,
   file: string,
-  { about, steps, yourTurn }: Pick<Lesson, 'about' | 'steps' | 'yourTurn'>,
+  { about, cluster, steps, yourTurn }: Pick<Lesson, 'about' | 'cluster' | 'steps' | 'yourTurn'>,
 ): Problem[] {
   const targets = [...new Set([...steps, ...(yourTurn ? [yourTurn] : [])].flatMap(targetsOf))];
   const lines = text.split(/\r\n?|\n/);
@@ -78,11 +87,20 @@ export function warningsOf(
   const strays = targets
     .filter(({ target }) => !isKnownTarget(outlineOf(target), commands))
     .map(({ target, line }) => warning(line - 1, `the map has nothing named "${outlineOf(target)}", so it can't point there`));
+  const checklistAt = lines.findIndex((line) => /\bchecklist:/.test(line));
+  const rows = rowsWithoutMachine(steps, cluster).map((id) => {
+    const rowAt = lines.findIndex((line, at) => at > checklistAt && line.trimStart().startsWith(`${id}:`));
+    return warning(
+      Math.max(rowAt, checklistAt),
+      `the cluster starts without a machine named "${id}", so the map can't show this row's result`,
+    );
+  });
   const aboutAt = lines.findIndex((line) => line.startsWith('about:'));
   const unknown = about.filter((name) => !COMPONENTS.includes(name));
   return [
     ...unknown.map((name) => warning(aboutAt, `"${name}" isn't a component; the components are ${COMPONENTS.join(', ')}`)),
     ...links,
     ...strays,
+    ...rows,
   ];
 }

@@ -1,12 +1,13 @@
 /** Turns the reason why a check fails (a `Finding`) into the Found and Expected texts. They show field names and values, never CEL. */
 import { CelError, celText } from '#apimachinery';
+import { inLanguage } from '#texts/bundled.ts';
+import { FINDING_PHRASES, type Phrases } from '#texts/en/findings.ts';
 import type { Template } from '../file/lesson.ts';
 import type { Printed } from '../probe.ts';
 import { valueOf, type Values } from '../values.ts';
 import { ANY_ITEM, fieldAt, pathText } from './field-path.ts';
 import { objectOf, type Explained, type Finding } from './finding.ts';
 import type { Miss } from './misses.ts';
-import { phrasesIn, type Phrases } from './phrases.ts';
 import type { RequestRecord } from '../requests.ts';
 
 export interface Explanation {
@@ -181,7 +182,7 @@ export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck,
 
 /** Returns the Found and Expected texts for a failing check. Pass the `check` from the lesson as translated into `language`. */
 export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {
-  const phrases = phrasesIn(language);
+  const phrases = inLanguage(FINDING_PHRASES, language);
   const own = derived(finding, values, phrases);
   if (!isAuthored(check, finding)) return own;
   const partText = (part: Template[number]): string => {

@@ -2,7 +2,7 @@
  * Webhook authentication and authorization for the kubelet's API. Callers present a client certificate or a bearer token, and need
  * permission for the path's `nodes` subresource.
  */
-import { aggregateText, certificateProblemText } from '#client';
+import { aggregateText, certificateProblems } from '#client';
 import { header, type HttpAnswer, type IncomingRequest } from '#host';
 import type { KubeletContext } from '../context.ts';
 import { text } from './text-answer.ts';
@@ -64,7 +64,7 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     if (subject) return { username: subject.commonName, groups: subject.organizations };
     const token = /^Bearer (.+)$/i.exec(header(request.headers, 'authorization') ?? '')?.[1];
     const { certificateProblem } = request.peer;
-    const problems = certificateProblem ? [certificateProblemText(certificateProblem)] : [];
+    const problems = certificateProblems(certificateProblem, false);
     if (!token || !settings.acceptsTokens) return settings.allowsAnonymous && !certificateProblem ? ANONYMOUS : refuse(problems);
     const review = await sendReview<{ authenticated?: boolean; error?: string; user?: Caller }>(
       'authentication.k8s.io',

@@ -79,9 +79,8 @@ interface Running<Boot extends BootLike, Management> {
   readonly calls: OpenCalls;
   /** The addresses of the machines that it's linked to. */
   readonly links: Set<string>;
-  hasBooted?: true;
-  /** Why the machine stopped running. */
-  endReason?: string;
+  /** It only moves forward. A machine is in `running` until it's `off`. */
+  life: { readonly name: 'booting' | 'booted' } | { readonly name: 'off'; readonly reason: string };
 }
 
 /**
@@ -120,7 +119,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     const machine = running.get(name);
     if (!machine) return;
     running.delete(name);
-    machine.endReason = reason;
+    machine.life = { name: 'off', reason };
     watchdog.forget(name);
     onStorageFull(name, false);
     machine.telemetry.close();
@@ -133,7 +132,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       if (!peer) continue;
       peer.links.delete(machine.boot.address);
       // Wait a moment, because a cluster's machines usually stop together, and then none has to be told.
-      queueMicrotask(() => void (peer.endReason ?? peer.remote.disconnect(machine.boot.address)));
+      queueMicrotask(() => void (peer.life.name !== 'off' && peer.remote.disconnect(machine.boot.address)));
     }
   };
   const die = (name: string, worker: Worker, reason: string): void => {
@@ -161,9 +160,9 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       const remote = pooled.remote as unknown as Comlink.Remote<WorkerMachine<Boot>>;
       const [telemetry, telemetryEnd] = createPageChannel(pooled.worker);
       const calls = createOpenCalls();
-      const isOn = (): boolean => running.get(name) === machine;
+      const isOn = (): boolean => machine.life.name !== 'off';
       const throwIfOff = (): void => {
-        if (!isOn()) throw new Error(machine.endReason ?? `${name} was switched off`);
+        if (machine.life.name === 'off') throw new Error(machine.life.reason);
       };
       const machine: Running<Boot, Management> = {
         boot,
@@ -173,6 +172,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
         management: withCallbacks<Management>(remote, pooled.worker, calls, callbacks, throwIfOff),
         calls,
         links: new Set(),
+        life: { name: 'booting' },
       };
       running.set(name, machine);
       void clock.expect(name);
@@ -218,7 +218,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
         if (isOn()) stopMachine(name);
         throw error;
       }
-      machine.hasBooted = true;
+      machine.life = { name: 'booted' };
       await clock.attach(name, keeperEnd);
       // Link to all running peers now, because a link that a peer requested while this machine was off was never created.
       for (const peer of running.values()) if (peer !== machine && !machine.links.has(peer.boot.address)) connect(machine, peer);
@@ -226,7 +226,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     },
     powerOff: (name: string): void => stopMachine(name),
     // Stops the machine and keeps its worker for reuse. A worker that is still booting is terminated, because it may be opening its disk.
-    retire: (name: string): void => stopMachine(name, undefined, running.get(name)?.hasBooted),
+    retire: (name: string): void => stopMachine(name, undefined, running.get(name)?.life.name === 'booted'),
     warmUp(machines: readonly Pick<BootLike, 'machine' | 'role'>[], writesDisks: boolean): void {
       pool.warmUp(machines.map(({ machine, role }) => [entryOf(role), machine]));
       if (writesDisks) disks.warmUp();

@@ -14,7 +14,7 @@ const TOO_LARGE =
 export function exhaustionText(error: unknown): string | undefined {
   if (error instanceof ProcessLimitError) return `fork: ${error.message}`;
   if (error instanceof MemoryExhausted) return error.message;
-  if (error instanceof FileError) return error.code === 'ENOSPC' ? 'write error: No space left on device' : undefined;
+  if (error instanceof FileError) return error.code === 'ENOSPC' ? `write error: No space left on device${error.note}` : undefined;
   if (!(error instanceof RangeError || (error instanceof Error && (error.name === 'InternalError' || error.message === 'Out of memory'))))
     return undefined;
   if (STACK_OVERFLOW.test(error.message)) return 'stack overflow: the input is nested too deeply or is too long';

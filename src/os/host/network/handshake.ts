@@ -191,7 +191,15 @@ export function checkClient(
       : { certificate: undefined };
   const chain = shown.chain.map((der) => cache.parse(der));
   const untrusted = whyUntrusted(chain, rules.clientCas, 'client auth', wallMs, cache);
-  if (untrusted && !rules.required) return { certificate: undefined, problem: { serial: chain[0]!.serial, message: untrusted.message } };
+  if (untrusted && !rules.required)
+    return {
+      certificate: undefined,
+      problem: {
+        serial: chain[0]!.serial,
+        message: untrusted.message,
+        ...(untrusted.kind === 'certificate-expired' && { isExpired: true }),
+      },
+    };
   if (untrusted) {
     const reason = `tls: failed to verify certificate: ${untrusted.message}`;
     if (untrusted.kind === 'certificate-expired')

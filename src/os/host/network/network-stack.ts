@@ -5,9 +5,9 @@
 import type { VerifyCache } from './handshake.ts';
 import type { PodLinks, ServiceRule, TrafficPolicies } from '../machine/kernel.ts';
 import type { ProcessScope } from '../machine/process-scope.ts';
-import { connectionReset, createConnections, type EstablishedConnection } from './network-stack/connections.ts';
+import { connectionReset, Connections, type EstablishedConnection } from './network-stack/connections.ts';
 import { createDatagrams } from './network-stack/datagrams.ts';
-import { createDiallers, noRouteToHost } from './network-stack/dialling.ts';
+import { Diallers, noRouteToHost } from './network-stack/dialling.ts';
 import { kernelSpans } from './network-stack/kernel-spans.ts';
 import { createListeners } from './network-stack/listeners.ts';
 import { createNamespaces } from './network-stack/namespaces.ts';
@@ -80,7 +80,7 @@ export interface NetworkStack {
 /** Routes each packet type to the part that handles it. */
 function createHandler(parts: StackParts) {
   const listeners = createListeners(parts);
-  const diallers = createDiallers(parts);
+  const diallers = new Diallers(parts);
   const datagrams = createDatagrams(parts);
   const ruleQueries = createRuleQueries(parts.rules, parts.transmit);
   const onConnectionPacket = (machine: Address | undefined, packet: ConnectionPacket): void => {
@@ -155,7 +155,7 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
   const neighbors = createNeighbors(card, timers);
   const routing = createRouting(address, options.devices, namespaces, card, onPathChange, neighbors.remember);
   const filter = createPacketFilter(namespaces, podLinks, options.devices, onPathChange);
-  const connections = createConnections({ queue, timers, random, transmit, routing, filter });
+  const connections = new Connections({ queue, timers, random, transmit, routing, filter });
   const traffic = createTrafficRules(namespaces, timers, recordSpan, podLinks);
   const isCutFrom = (machine: Address): boolean => card.isCutFrom(machine);
   const resetThrough = (gate: Gate, backend?: Address): void => {

@@ -82,6 +82,7 @@ export type Message = string | Uint8Array | Readonly<Record<string, unknown>>;
 export interface CertificateProblem {
   readonly serial: string;
   readonly message: string;
+  readonly isExpired?: boolean;
 }
 
 /** The other end of a connection. */

@@ -8,11 +8,11 @@ import type { LinkFaultState } from '../network/network-card.ts';
 import type { Address } from '../network/network.ts';
 import type { LinkFrame } from '../network/packets.ts';
 import { seededRandom, type Random } from '../machine/random.ts';
-import type { IdleWatch, RunQueue, Turn } from '../machine/run-queue.ts';
-import { createTimerHeap } from '../machine/timers.ts';
+import type { IdleWatch, Turn } from '../machine/run-queue.ts';
 import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
 import { createTraceHash, traceAndFreeze, type TraceHash } from './trace.ts';
+import { VirtualClock } from './virtual-clock.ts';
 
 export interface SimulationOptions {
   readonly seed: string;
@@ -87,67 +87,38 @@ interface MachineSlot {
   readonly faults: Map<string, LinkFaultState>;
 }
 
-interface Waiter {
-  readonly predicate: () => boolean;
-  readonly deadlineMs: number;
-  /** Creates the error for reaching the deadline. If undefined, reaching it counts as success. */
-  readonly timeoutError: (() => Error) | undefined;
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
-}
-
 const START_WALL_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 
 /**
- * The simulation looks for busy machines only once all microtasks have run (see `drainAll`). A machine that has merely handled a frame
+ * The simulation looks for busy machines only once all microtasks have run (see virtual-clock.ts). A machine that has merely handled a frame
  * therefore needs no turn of its own to find out that it's idle.
  */
 const NO_IDLE_WATCH: IdleWatch = { isOn: () => false, onIdle: () => undefined };
 
-const isBusy = ({ machine }: MachineSlot): boolean => machine !== undefined && !machine.queue.isIdle;
-
-/** Moves a machine's clock to the lab time `labMs`. Returns a promise only if the machine has timers to run. */
-function advance({ machine, bootedMs }: MachineSlot, labMs: number): Promise<void> | undefined {
-  const dueMs = machine?.nextTimerAtMs();
-  // `Math.max` keeps a floating-point error from stopping just short of the timer.
-  if (machine && dueMs !== undefined && dueMs + bootedMs <= labMs) return machine.advanceTo(Math.max(dueMs, labMs - bootedMs));
-  machine?.timers.moveTo(labMs - bootedMs);
-  return undefined;
-}
-
 export function createSimulation(options: SimulationOptions): Simulation {
   const random = seededRandom(`simulation/${options.seed}`);
-  let trace: TraceHash | undefined;
-  const diskTrace = { addText: (text: string): void => trace?.addText(text) };
   const slots = new Map<string, MachineSlot>();
   /** The same slots as an array, for the loops of each instant. */
   const slotList: MachineSlot[] = [];
+  const clock = new VirtualClock(slotList, options.turn);
+  const diskTrace = { addText: (text: string): void => clock.trace?.addText(text) };
+  const after = (ms: number, run: () => void): void => clock.after(ms, run);
   const disks = new Map<string, SimulatedDisk>();
   const byAddress = new Map<Address, MachineSlot>();
-  const events = createTimerHeap();
   const startWallMs = options.startWallMs ?? START_WALL_MS;
-  let frames = 0;
-  let lostFrames = 0;
-  let cutWrites = 0;
+  const totals = { frames: 0, lostFrames: 0, powerCuts: 0, cutWrites: 0 };
   let frameListener: (from: string, to: Address, frame: LinkFrame) => void = () => undefined;
-  let workListener = (): void => undefined;
-  let instants = 0;
-  let powerCuts = 0;
   const slotOf = (name: string): MachineSlot => {
     const slot = slots.get(name);
     if (!slot) throw new Error(`no machine ${name}`);
     return slot;
   };
-  const after = (ms: number, run: () => void): void => {
-    events.set(ms, run);
-    workListener();
-  };
   const transmit = (from: MachineSlot, to: Address, frame: LinkFrame): boolean => {
-    frames++;
+    totals.frames++;
     const target = byAddress.get(to);
-    if (trace) traceAndFreeze([from.options.name, to, frame], trace);
+    if (clock.trace) traceAndFreeze([from.options.name, to, frame], clock.trace);
     frameListener(from.options.name, to, frame);
-    if (!target?.machine) lostFrames++;
+    if (!target?.machine) totals.lostFrames++;
     target?.machine?.card.arrive(from.options.address, frame);
     return true;
   };
@@ -155,108 +126,16 @@ export function createSimulation(options: SimulationOptions): Simulation {
     a.machine?.card.link(b.options.address, b.incarnation);
     b.machine?.card.link(a.options.address, a.incarnation);
   };
-  /**
-   * Pending real I/O, such as lazy imports. Each runs alone while all machines are idle, so its duration can't affect the simulation's
-   * outcome.
-   */
-  const loads: (() => Promise<void>)[] = [];
-
-  const findBusyQueue = (): RunQueue | undefined => slotList.find(isBusy)?.machine?.queue;
-  /**
-   * Runs until no machine has work. Disk completions and the caller's promises bypass the run queues, so their microtasks have to run too.
-   * `lastDrained` is a queue that has just drained. It has waited for all microtasks, unless it drained by being paused.
-   */
-  const drainAll = async (lastDrained?: RunQueue): Promise<void> => {
-    for (let queue = lastDrained; ;) {
-      if (!queue || queue.isPaused) await new Promise<void>(options.turn);
-      queue = findBusyQueue();
-      if (queue) await queue.drained();
-      else if (loads.length > 0) await loads.shift()!();
-      else return;
-    }
-  };
-  const nextAtMs = (): number | undefined => {
-    let earliest = events.nextAtMs();
-    for (const slot of slotList) {
-      const next = slot.machine?.nextTimerAtMs();
-      if (next !== undefined && (earliest === undefined || next + slot.bootedMs < earliest)) earliest = next + slot.bootedMs;
-    }
-    return earliest;
-  };
-  /** Advances to the next timer, but not past `limitMs`, and runs everything that is due then. Returns the queue that drained last. */
-  const step = async (limitMs: number): Promise<RunQueue | undefined> => {
-    const next = nextAtMs();
-    if (next === undefined || next > limitMs) {
-      events.moveTo(limitMs);
-      for (const slot of slotList) slot.machine?.timers.moveTo(limitMs - slot.bootedMs);
-      return undefined;
-    }
-    instants++;
-    trace?.addNumber(next);
-    for (const run of events.takeDue(next) ?? []) run();
-    events.moveTo(next);
-    let lastDrained: RunQueue | undefined;
-    for (let at = 0, { length } = slotList; at < length; at++) {
-      const slot = slotList[at]!;
-      const running = advance(slot, next);
-      if (!running) continue;
-      lastDrained = slot.machine?.queue;
-      await running;
-    }
-    return lastDrained;
-  };
-  const waiters = new Set<Waiter>();
-  let isPumping = false;
-  /** Settles the waiters that are done, and returns whether there were any. */
-  const answerWaiters = (): boolean => {
-    let hasAnswered = false;
-    for (const waiter of [...waiters]) {
-      const isOverdue = events.nowMs >= waiter.deadlineMs;
-      if (!waiter.predicate() && !isOverdue) continue;
-      waiters.delete(waiter);
-      hasAnswered = true;
-      if (isOverdue && waiter.timeoutError && !waiter.predicate()) waiter.reject(waiter.timeoutError());
-      else waiter.resolve();
-    }
-    return hasAnswered;
-  };
-  const earliestDeadlineMs = (): number => {
-    let earliest = Infinity;
-    for (const { deadlineMs } of waiters) earliest = Math.min(earliest, deadlineMs);
-    return earliest;
-  };
-  /** Runs the simulation until no caller is waiting. All callers share this one loop, so that two never advance the clock concurrently. */
-  const pump = async (): Promise<void> => {
-    if (isPumping) return;
-    isPumping = true;
-    await drainAll();
-    for (let hasAnswered = answerWaiters(); waiters.size > 0; hasAnswered = answerWaiters()) {
-      const limitMs = earliestDeadlineMs();
-      // Give waiters that were just resolved a chance to wait again.
-      if (hasAnswered) await drainAll();
-      await drainAll(await step(limitMs));
-    }
-    isPumping = false;
-  };
-  const waitFor = (waiter: Omit<Waiter, 'resolve' | 'reject'>): Promise<void> =>
-    new Promise((resolve, reject) => {
-      waiters.add({ ...waiter, resolve, reject });
-      pump().catch((error: unknown) => {
-        isPumping = false;
-        for (const waiting of waiters) waiting.reject(error as Error);
-        waiters.clear();
-      });
-    });
   const simulation: Simulation = {
     get nowMs() {
-      return events.nowMs;
+      return clock.nowMs;
     },
     random,
-    startTrace: () => (trace ??= createTraceHash()),
+    startTrace: () => (clock.trace ??= createTraceHash()),
     get counts() {
-      let lost = lostFrames;
-      for (const slot of slotList) lost += slot.machine?.card.lost ?? 0;
-      return { frames, lostFrames: lost, instants, powerCuts, cutWrites };
+      let { lostFrames } = totals;
+      for (const slot of slotList) lostFrames += slot.machine?.card.lost ?? 0;
+      return { frames: totals.frames, lostFrames, instants: clock.instants, powerCuts: totals.powerCuts, cutWrites: totals.cutWrites };
     },
     async powerOn(given) {
       const { disk } = simulation.disk(given.disk ?? given.name);
@@ -281,14 +160,14 @@ export function createSimulation(options: SimulationOptions): Simulation {
       byAddress.set(machineOptions.address, slot);
       slot.incarnation = Math.max(slot.incarnation + 1, machineOptions.incarnation ?? 0);
       slot.disk = simulation.disk(machineOptions.disk ?? machineOptions.name);
-      slot.bootedMs = events.nowMs - (machineOptions.resume?.uptimeMs ?? 0);
+      slot.bootedMs = clock.nowMs - (machineOptions.resume?.uptimeMs ?? 0);
       const powered = slot;
       const machine = createMachine(
         {
           ...machineOptions,
           seed: options.seed,
           incarnation: slot.incarnation,
-          wallMs: machineOptions.wallMs ?? startWallMs + events.nowMs,
+          wallMs: machineOptions.wallMs ?? startWallMs + clock.nowMs,
         },
         {
           turn: options.turn,
@@ -303,7 +182,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
           },
           asset: options.asset ?? ((name) => Promise.reject(new Error(`no asset ${name}`))),
           load: (importer) => simulation.outsideTime(importer),
-          onTimerSet: () => workListener(),
+          onTimerSet: () => clock.onWork(),
         },
       );
       slot.machine = machine;
@@ -316,9 +195,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
     powerOff(name) {
       const slot = slotOf(name);
       if (!slot.machine) return;
-      powerCuts++;
-      lostFrames += slot.machine.card.lost;
-      if (slot.disk.underWayCount > 0) cutWrites++;
+      totals.powerCuts++;
+      totals.lostFrames += slot.machine.card.lost;
+      if (slot.disk.underWayCount > 0) totals.cutWrites++;
       slot.machine.queue.pause();
       slot.machine = undefined;
       slot.disk.cutPower();
@@ -329,9 +208,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
     onFrame(listener) {
       frameListener = listener;
     },
-    nextWorkAtMs: () => (loads.length > 0 ? events.nowMs : nextAtMs()),
+    nextWorkAtMs: () => clock.nextWorkAtMs(),
     onWork(listener) {
-      workListener = listener;
+      clock.onWork = listener;
     },
     disk(name) {
       if (!disks.has(name)) disks.set(name, createSimulatedDisk(name, random.fork(`disk/${name}`), diskTrace, after));
@@ -355,17 +234,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
       for (const slot of slotList) for (const from of [...slot.faults.keys()]) simulation.setLink(from, slot.options.name, {});
     },
     until: (predicate, limitMs, what) =>
-      waitFor({
-        predicate,
-        deadlineMs: events.nowMs + limitMs,
-        timeoutError: () => new Error(`${what}: not within ${limitMs} ms of lab time`),
-      }),
-    outsideTime: (work) =>
-      new Promise((resolve, reject) => {
-        loads.push(() => work().then(resolve, reject));
-        workListener();
-      }),
-    run: (ms) => waitFor({ predicate: () => false, deadlineMs: events.nowMs + ms, timeoutError: undefined }),
+      clock.runUntil(predicate, limitMs, () => new Error(`${what}: not within ${limitMs} ms of lab time`)),
+    outsideTime: (work) => clock.outsideTime(work),
+    run: (ms) => clock.runUntil(() => false, ms),
     async settle(promise, limitMs, what) {
       let isSettled = false;
       const settled = (): void => {

@@ -87,10 +87,14 @@ export function createSpaceLedger(root: { readonly usedBytes: number }): SpaceLe
   return ledger;
 }
 
+/** The ENOSPC of the lab's limit, as opposed to a disk fault's. It names the limit, because the node reports a much larger disk. */
+export const spaceLimitError = (path: string): FileError =>
+  new FileError('ENOSPC', path, ` (a machine in the lab holds at most ${FILE_SPACE_BYTES / 1024 ** 2} MiB of files)`);
+
 /** Throws ENOSPC unless the file at `path` can have `sizeBytes`. A program calls it before it allocates the content. */
 export function demandSpace(files: Files, space: FileSpace, path: string, sizeBytes: number): void {
   const stat = files.stat(path);
-  if (sizeBytes - (stat ? stat.sizeBytes : -ENTRY_BYTES) > space.availableBytes) throw new FileError('ENOSPC', path);
+  if (sizeBytes - (stat ? stat.sizeBytes : -ENTRY_BYTES) > space.availableBytes) throw spaceLimitError(path);
 }
 
 /** Like `demandSpace`, but a new file that doesn't fit fills the remaining space before it fails, as on a real disk. */
@@ -98,7 +102,7 @@ export function demandOrFillSpace(files: Files, space: FileSpace, path: string, 
   const leftBytes = space.availableBytes - ENTRY_BYTES;
   if (files.stat(path) || leftBytes <= 0 || sizeBytes <= leftBytes) return demandSpace(files, space, path, sizeBytes);
   files.write(path, new Uint8Array(leftBytes));
-  throw new FileError('ENOSPC', path);
+  throw spaceLimitError(path);
 }
 
 class LimitedFiles extends FilesView {

@@ -44,8 +44,10 @@ export class FileError extends Error {
   constructor(
     readonly code: FileErrorCode,
     readonly path: string,
+    /** The lab's own explanation, which follows the C library's text. */
+    readonly note = '',
   ) {
-    super(FILE_ERROR_TEXTS[code]);
+    super(FILE_ERROR_TEXTS[code] + note);
     this.name = 'FileError';
   }
 }

@@ -2,7 +2,7 @@
 import type { EtcdClient } from '#etcd/client';
 import { isEtcdError } from '#etcd/errors';
 import { formatDuration } from '#stdlib';
-import { CommandError, EXIT, type Command, type Context } from '../command.ts';
+import { EXIT, RequestError, type Command, type Context } from '../command.ts';
 import { failureOf } from '../failure.ts';
 import type { FlagSpec } from '../flags.ts';
 import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/index.ts';
@@ -69,7 +69,7 @@ const health: Command = {
     if (printer.format === 'simple')
       for (const { endpoint, error } of unhealthy)
         await process.stderr.write(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`);
-    if (unhealthy.length > 0) throw new CommandError('unhealthy cluster');
+    if (unhealthy.length > 0) throw new RequestError('unhealthy cluster');
   },
 };
 

@@ -1,5 +1,6 @@
 /** `etcdctl lease`: grant, revoke, timetolive, list, keep-alive. */
-import { CommandError, EXIT, id16, idOf, type Command, type Context } from '../command.ts';
+import { isEtcdError } from '#etcd/errors';
+import { CommandError, EXIT, id16, idOf, RequestError, type Command, type Context } from '../command.ts';
 import { failureOf } from '../failure.ts';
 
 /**
@@ -11,8 +12,8 @@ async function attempt<Response>({ process, endpoints }: Context, call: Promise<
     return await call;
   } catch (error) {
     const text = await failureOf(process, error, endpoints[0] ?? '');
-    const isLoggedIn = !text.includes('authentication failed');
-    throw action && isLoggedIn ? new CommandError(`failed to ${action} lease (${text})`) : new CommandError(text, EXIT.badConnection);
+    const isLoggedIn = !isEtcdError(error, 'authFailed');
+    throw action && isLoggedIn ? new RequestError(`failed to ${action} lease (${text})`) : new RequestError(text, EXIT.badConnection);
   }
 }
 

@@ -97,7 +97,8 @@ const restore: Command = {
   })),
   async run({ args, process, run, flags }) {
     await process.stderr.write('Deprecated: Use `etcdutl snapshot restore` instead.\n\n');
-    const given = RESTORE_FLAGS.filter((name) => flags.given(name)).map((name) => `--${name}=${flags.text(name)}`);
+    // etcdutl 3.5 requires --data-dir, but an empty value means the default.
+    const given = RESTORE_FLAGS.filter((name) => name === 'data-dir' || flags.given(name)).map((name) => `--${name}=${flags.text(name)}`);
     return run(['etcdutl', 'snapshot', 'restore', ...given, '--', ...args], process.env);
   },
 };

@@ -1,5 +1,6 @@
 /** `etcdctl watch` prints changes as they happen. With `--` it runs a program for each, and with -i it reads watch requests from stdin. */
 import type { EtcdWatch } from '#etcd/client';
+import { isEtcdError } from '#etcd/errors';
 import { readLines, RpcError } from '#host';
 import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, prefixEnd, type Command, type Context } from '../command.ts';
@@ -28,13 +29,14 @@ function open({ client, interrupted, process }: Context, keys: readonly string[]
     ...(flags.on('progress-notify') && { progressNotify: true }),
   };
   return client()
-    .watch(request, { signal: interrupted })
+    .watch(request, { signal: interrupted, requireLeader: true })
     .catch((error: unknown) => reportCancellation(process, error));
 }
 
 /** Prints the server's reason for canceling the watch and throws CommandError. Rethrows other errors. */
 async function reportCancellation(process: Context['process'], error: unknown): Promise<never> {
-  if (!(error instanceof RpcError) || (error.code !== 'OutOfRange' && error.code !== 'Canceled')) throw error;
+  if (!(error instanceof RpcError)) throw error;
+  if (error.code !== 'OutOfRange' && error.code !== 'Canceled' && !isEtcdError(error, 'noLeader')) throw error;
   await process.stderr.write(`watch was canceled (${error.message})\n`);
   throw new CommandError('watch is canceled by the server', EXIT.interrupted);
 }

@@ -49,7 +49,7 @@ export function simplePrinter(isHex: boolean, release: Release): Printer {
     },
     leases: ({ leases }) => `found ${leases.length} leases\n${leases.map(({ id }) => `${id16(id)}\n`).join('')}`,
     memberAdd: ({ member, header }) =>
-      `Member ${member.id.padStart(16)} added${member.isLearner ? ' as learner ' : ' '}to cluster ${header.clusterId.padStart(16)}\n`,
+      `Member ${member.id.padStart(16)} added${member.isLearner && release.has('etcdctlDetailedOutput') ? ' as learner ' : ' '}to cluster ${header.clusterId.padStart(16)}\n`,
     memberRemove: inCluster('removed from'),
     memberUpdate: inCluster('updated in'),
     memberPromote: inCluster('promoted in'),

@@ -1,5 +1,6 @@
 /** kubeadm's CoreDNS add-on: RBAC, the Corefile, a Deployment with two replicas, and the kube-dns Service at the tenth service IP. */
 import type { Release } from '#releases';
+import { CONTROL_PLANE_ROLE } from '#releases';
 import { clusterRoleBinding, configMap, serviceAccount, type ApiObject } from '../api-objects.ts';
 import { addressInSubnet, imageOf, type ClusterConfiguration } from '../configuration.ts';
 
@@ -113,7 +114,7 @@ function deployment(cluster: ClusterConfiguration, release: Release): ApiObject 
           serviceAccountName: 'coredns',
           tolerations: [
             { key: 'CriticalAddonsOnly', operator: 'Exists' },
-            { effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' },
+            { effect: 'NoSchedule', key: CONTROL_PLANE_ROLE },
           ],
           volumes: [{ configMap: { items: [{ key: 'Corefile', path: 'Corefile' }], name: 'coredns' }, name: 'config-volume' }],
         },

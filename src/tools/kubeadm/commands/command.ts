@@ -4,14 +4,16 @@ import type { Availability, Release } from '#releases';
 import type { Flags } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
 import type { FixedSetting } from '../flags.ts';
-import type { Timeouts } from '../timeouts.ts';
+import type { Waiter } from '../waiter.ts';
 
-/** kubeadm's view of the packages installed on its machine. */
+/** What kubeadm gets from its machine: the installed packages, and the settings of an unattended join. */
 export interface MachinePackages {
   /** Returns the version of the installed kubelet, which needn't be running. */
   readonly kubeletVersion?: (files: Files) => string | undefined;
   /** `join` calls this with the cluster's version before it changes anything, and fails if it throws. */
   readonly onDiscovery?: (version: string) => void;
+  /** Makes `join` refuse while any etcd member is down, where a majority would do. The lab sets it for the joins that it runs itself. */
+  readonly needsEveryMember?: boolean;
 }
 
 /** One run of a command. */
@@ -24,7 +26,7 @@ export interface Invocation {
   readonly units: UnitControl | undefined;
   readonly packages: MachinePackages;
   readonly isDryRun: boolean;
-  readonly timeouts: Timeouts;
+  readonly waiter: Waiter;
 }
 
 /** A kubeadm command. `run` returns the final output to print, or rejects with CommandError. */

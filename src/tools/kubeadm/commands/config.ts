@@ -1,7 +1,7 @@
 /** `kubeadm config` prints default configurations, lists and pulls images, and validates and migrates configuration files. */
 import { releaseOf, type Release } from '#releases';
 import { resolvePath } from '#shell';
-import { isObject } from '#stdlib';
+import { formatDuration, isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
@@ -15,6 +15,7 @@ import { kubeletConfiguration } from '../kubelet-start.ts';
 import { printerOf } from '../output.ts';
 import { checkRuntime } from '../preflight.ts';
 import { configDocuments, kubernetesVersionOf } from '../settings.ts';
+import { DEFAULT_TIMEOUTS } from '../timeouts.ts';
 import { requireValid } from '../validation.ts';
 import { requireSupportedVersion } from '../version-skew.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
@@ -29,15 +30,7 @@ const nodeRegistration = {
   name: 'node',
   taints: null,
 };
-const timeouts = {
-  controlPlaneComponentHealthCheck: '4m0s',
-  discovery: '5m0s',
-  etcdAPICall: '2m0s',
-  kubeletHealthCheck: '4m0s',
-  kubernetesAPICall: '1m0s',
-  tlsBootstrap: '5m0s',
-  upgradeManifests: '5m0s',
-};
+const timeouts = Object.fromEntries(Object.entries(DEFAULT_TIMEOUTS).map(([name, ms]) => [name, formatDuration(ms)]));
 
 const initConfiguration = {
   apiVersion: API_VERSION,

@@ -1,6 +1,6 @@
 /** `kubeadm join` adds this machine to a cluster as a worker node or, with --control-plane, as a control plane node. */
 import { releaseOf } from '#releases';
-import { clientAt, readingConfigurationMessage } from '../api-access.ts';
+import { clientAt } from '../api-access.ts';
 import { markWorker } from '../node-marks.ts';
 import type { GeneratedFile } from '../configuration.ts';
 import {
@@ -13,12 +13,12 @@ import {
 } from '../join/control-plane-phases.ts';
 import { checkSharedCertificates, checkStableEndpoint } from '../join/control-plane.ts';
 import { awaitBootstrap, BOOTSTRAP_CONF, checkNodeName, credentialFiles, KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
-import { retryUntilTimeout } from '../join/retry.ts';
 import { DISCOVERY_FLAGS, ENDPOINT_USAGE, planJoin, type JoinPhase, type JoinRun } from '../join/plan.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { checkControlPlane, checkExternalEtcd, checkImages, checkNode, checkFilesAbsent, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
+import { FETCH_FAILURE } from '../upgrade/cluster-state.ts';
 import { checkVersions, requireSupportedVersion } from '../version-skew.ts';
 import { workflowCommands } from '../workflow.ts';
 
@@ -37,10 +37,9 @@ const preflight: JoinPhase = {
     await stdout.write('[preflight] Running pre-flight checks\n');
     const existingFiles = checkFilesAbsent(process, [KUBELET_CONF, BOOTSTRAP_CONF, ...(isControlPlane ? [] : [CA_FILE])]);
     await reportChecks(process, [...existingFiles, ...(await checkNode(process, run.units, run.node))], run.ignoredChecks);
-    await stdout.write(readingConfigurationMessage(process, 'preflight'));
     const cluster = await run.cluster();
     run.packages.onDiscovery?.(cluster.kubernetesVersion);
-    requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion, 'unable to fetch the kubeadm-config ConfigMap: ');
+    requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion, `${FETCH_FAILURE}: `);
     if (!isControlPlane) return;
     checkStableEndpoint(cluster);
     if (run.certificateKey === undefined) checkSharedCertificates(process, cluster);
@@ -68,14 +67,8 @@ async function kubeletCredentialsOf(run: JoinRun): Promise<GeneratedFile[]> {
   if (run.isControlPlane)
     return (await controlPlaneFiles(run)).filter(({ path }) => path === KUBELET_CONF || path.startsWith('/var/lib/kubelet/pki/'));
   const discovered = await run.discovered();
-  if (!run.ignoredChecks.includes('all')) await checkNodeName(process, discovered, run.target(), node.name, run.timeouts.kubernetesAPICall);
+  if (!run.ignoredChecks.includes('all')) await checkNodeName(process, discovered, run.target(), node.name);
   return [{ path: CA_FILE, content: discovered.caPem, mode: 0o644 }, ...credentialFiles(process, discovered, run.target(), node)];
-}
-
-async function awaitRegistration({ process, node, timeouts }: JoinRun): Promise<void> {
-  await awaitBootstrap(process, timeouts.tlsBootstrap);
-  const client = clientAt(process, KUBELET_CONF);
-  await retryUntilTimeout(process, () => markWorker(client, node.name, releaseOf(process)), timeouts.kubernetesAPICall);
 }
 
 const kubeletStart: JoinPhase = {
@@ -84,33 +77,34 @@ const kubeletStart: JoinPhase = {
   usage: ENDPOINT_USAGE,
   flags: `${NODE_FLAGS} patches`,
   async run(run) {
-    const { process, units, changes, node, timeouts } = run;
+    const { process, units, changes, node } = run;
     // Set no taints for a control plane node here, because the mark-control-plane phase adds them.
     const taints = run.isControlPlane ? [] : node.taints;
     await changes.write([
       ...(await kubeletCredentialsOf(run)),
       ...(await run.patches.applyToFiles(kubeletFiles(await run.cluster(), node, process.hostname, releaseOf(process), taints))),
     ]);
-    await changes.perform('start the kubelet', async () => {
-      await startKubelet(process, units, timeouts.kubeletHealthCheck);
-      // Don't wait on a control plane node: its kubelet can register only after its etcd member has joined, in a later phase.
-      if (!run.isControlPlane && !releaseOf(process).has('kubeadmWaitBootstrapPhase')) await awaitRegistration(run);
-    });
+    await changes.perform('start the kubelet', () => startKubelet(process, units));
   },
 };
 
+async function awaitJoinedKubelet({ process, waiter, node, isControlPlane }: JoinRun): Promise<void> {
+  await awaitBootstrap(waiter);
+  // Only a release that annotates the Node waits until it exists. On a control plane node, the mark-control-plane phase does both.
+  if (isControlPlane || releaseOf(process).has('kubeadmInstanceConfig')) return;
+  const client = clientAt(process, KUBELET_CONF);
+  await waiter.until({ limit: 'kubernetesAPICall', failure: 'error writing CRISocket for this node' }, () =>
+    markWorker(client, node.name, releaseOf(process)),
+  );
+}
+
 const waitBootstrap: JoinPhase = {
   name: 'kubelet-wait-bootstrap',
-  about: 'Wait until the kubelet has its certificate and has registered its node',
+  about: 'Wait until the kubelet is healthy and has its certificate',
   flags: 'config cri-socket dry-run',
-  since: 'kubeadmWaitBootstrapPhase',
+  shownSince: 'kubeadmWaitBootstrapPhase',
   splitFrom: 'kubelet-start',
-  async run(run) {
-    // Scripts for an older kubeadm may add the etcd member in a later step, and a control plane node
-    // can't register before that, so don't wait here. The mark-control-plane phase waits for the node anyway.
-    if (run.isWhole && run.isControlPlane && releaseOf(run.process).keeps('olderJoinPhases')) return;
-    await run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run));
-  },
+  run: (run) => run.changes.perform('wait for the kubelet to bootstrap', () => awaitJoinedKubelet(run)),
 };
 
 const WORKER_JOINED = `

@@ -32,7 +32,7 @@ interface ResetSettings extends CommonSettings {
   readonly force?: boolean;
 }
 
-interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | 'units' | 'timeouts'> {
+interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | 'units' | 'waiter'> {
   readonly changes: Changes;
   readonly isForced: boolean;
   /**
@@ -42,7 +42,7 @@ interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | '
   readonly directories: string[];
 }
 
-function plan({ process, flags, units, timeouts }: Invocation): ResetRun {
+function plan({ process, flags, units, waiter }: Invocation): ResetRun {
   const settings = configDocument<ResetSettings>(process, flags, 'ResetConfiguration');
   requireFixed('cri-socket', settings.criSocket, 'criSocket');
   const certificates = flags.get('cert-dir') ?? (settings.certificatesDir || PKI_DIRECTORY);
@@ -52,8 +52,8 @@ function plan({ process, flags, units, timeouts }: Invocation): ResetRun {
     process,
     flags,
     units,
-    timeouts,
-    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    waiter,
+    changes: changesOf(waiter, flags.on('dry-run', settings.dryRun)),
     isForced: flags.on('force', settings.force),
     directories: [MANIFESTS_DIRECTORY, KUBELET_DATA, resolvePath('/', certificates), ...(cleansTmp ? [TMP_DIRECTORY] : [])],
     skipPhases: settings.skipPhases ?? [],
@@ -68,7 +68,7 @@ async function removeAll({ files }: Process, paths: readonly string[]): Promise<
   await files.sync();
 }
 
-async function leaveEtcd({ process, flags, timeouts }: ResetRun): Promise<void> {
+async function leaveEtcd({ process, flags, waiter }: ResetRun): Promise<void> {
   try {
     const client = clientOf(process, flags);
     await process.stdout.write('[reset] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n');
@@ -77,12 +77,12 @@ async function leaveEtcd({ process, flags, timeouts }: ResetRun): Promise<void> 
       manifest[flag]?.split(',') ?? [`https://${process.network.addresses[0]!}:${port}`];
     // Also try this node's own etcd member, because a cluster that has just started has no mirror pods to get the endpoints from.
     const endpoints = [...(await etcdEndpoints(client)), ...ownUrls('advertise-client-urls', 2379)];
-    const list = await etcdMembers(process, endpoints).list();
+    const list = await etcdMembers(waiter, endpoints).list();
     const own = list.find(({ peerUrls }) => ownUrls('initial-advertise-peer-urls', 2380).some((url) => peerUrls.includes(url)));
     const voters = list.filter((member) => member !== own && !member.isLearner);
     // The last voting member can't be removed, so only its data is deleted.
     if (!own || voters.length === 0) return;
-    await etcdMembers(process, [...voters.flatMap(({ clientUrls }) => clientUrls), ...own.clientUrls], timeouts.etcdAPICall).remove(own.id);
+    await etcdMembers(waiter, [...voters.flatMap(({ clientUrls }) => clientUrls), ...own.clientUrls]).remove(own.id);
   } catch (error) {
     // Only warn, so that a machine can be reset even when the cluster is unreachable.
     await process.stderr.write(

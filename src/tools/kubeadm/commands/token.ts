@@ -1,10 +1,10 @@
 /** `kubeadm token` creates, lists and deletes bootstrap tokens, which are stored as Secrets in kube-system. */
 import type { Secret } from '#api';
-import { isNotFound, StatusError } from '#apimachinery';
+import { isAlreadyExists, isNotFound, StatusError } from '#apimachinery';
 import { readKubeconfig, resources } from '#client';
 import type { Process } from '#host';
 import { decodeBase64Text, humanDuration } from '#stdlib';
-import { ADMIN_CONF, clientOf, kubeconfigPath, retryApiCall } from '../api-access.ts';
+import { ADMIN_CONF, clientOf, kubeconfigPath } from '../api-access.ts';
 import { bootstrapTokenSecret } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
 import { wouldCreate } from '../dry-run.ts';
@@ -25,7 +25,7 @@ function defaultKubeconfig({ credentials, env, files }: Process): string {
   return credentials.uid !== 0 && files.stat(own) ? own : ADMIN_CONF;
 }
 
-async function create({ process, flags, args, isDryRun, timeouts }: Invocation): Promise<string> {
+async function create({ process, flags, args, isDryRun, waiter }: Invocation): Promise<string> {
   const init = configDocuments(process, flags)?.find(({ kind }) => kind === 'InitConfiguration');
   const [settings, ...others] = (init?.['bootstrapTokens'] ?? []) as readonly TokenSettings[];
   const first = plannedToken(process, flags, args[0], settings);
@@ -36,7 +36,14 @@ async function create({ process, flags, args, isDryRun, timeouts }: Invocation):
     if (isDryRun) await process.stdout.write(wouldCreate(secret));
     else {
       const client = clientOf(process, flags, defaultKubeconfig(process));
-      await retryApiCall(process, () => client.create(resources.secrets, secret as unknown as Secret), timeouts.kubernetesAPICall);
+      await waiter.until({ limit: 'kubernetesAPICall' }, async () => {
+        try {
+          await client.create(resources.secrets, secret as unknown as Secret);
+        } catch (error) {
+          if (!(error instanceof StatusError) || !isAlreadyExists(error)) throw error;
+          throw new CommandError(`a token with id "${planned.token.split('.')[0]!}" already exists`);
+        }
+      });
     }
   }
   if (!flags.on('print-join-command')) return `${first.token}\n`;

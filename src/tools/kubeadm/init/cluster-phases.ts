@@ -14,7 +14,6 @@ import { addControlPlaneMarks, controlPlaneTaints } from '../node-marks.ts';
 import { bootstrapTokenObjects, bootstrapTokenSecret, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
 import { clusterServer } from '../configuration.ts';
-import { retryUntilTimeout } from '../join/retry.ts';
 import { PKI_DIRECTORY, readCa } from '../pki.ts';
 import { newToken } from '../tokens.ts';
 import type { InitPhase, InitRun } from './plan.ts';
@@ -64,7 +63,7 @@ export const uploadCerts: InitPhase = {
     if (!flags.on('upload-certs')) return process.stdout.write('[upload-certs] Skipping phase. Please see --upload-certs\n');
     await process.stdout.write('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n');
     await run.changes.perform('upload the certificates', () =>
-      uploadCertificates(process, run.client(), run.cluster, certificateKey, newToken(process)),
+      uploadCertificates(run.waiter, run.client(), run.cluster, certificateKey, newToken(process)),
     );
     return flags.on('skip-certificate-key-print')
       ? undefined
@@ -74,7 +73,7 @@ export const uploadCerts: InitPhase = {
 
 /** The phase mark-control-plane, which init and join share. */
 export async function markAsControlPlane(
-  { process, changes, node, timeouts }: Pick<InitRun, 'process' | 'changes' | 'node' | 'timeouts'>,
+  { process, changes, node, waiter }: Pick<InitRun, 'process' | 'changes' | 'node' | 'waiter'>,
   client: () => RestClient,
 ): Promise<void> {
   const [{ name }, taints] = [node, controlPlaneTaints(node)];
@@ -86,7 +85,7 @@ export async function markAsControlPlane(
       `[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [${taints.map(taintText).join(' ')}]\n`,
     );
   await changes.perform(`label and taint the node ${name}`, () =>
-    retryUntilTimeout(process, () => addControlPlaneMarks(client(), name, releaseOf(process), taints), timeouts.kubernetesAPICall),
+    waiter.until({ limit: 'kubernetesAPICall' }, () => addControlPlaneMarks(client(), name, releaseOf(process), taints)),
   );
 }
 

@@ -1,9 +1,8 @@
 /** The phases of `kubeadm init` that change the machine: certificates, kubeconfigs, manifests and the kubelet. */
 import { releaseOf } from '#releases';
-import { waitForApiServer } from '../api-access.ts';
 import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { CommandError } from '../command-error.ts';
-import { awaitControlPlane } from '../control-plane-health.ts';
+import { awaitControlPlane, awaitKubelet } from '../health-checks.ts';
 import { KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
@@ -177,23 +176,23 @@ export const kubeletStart: InitPhase = {
   name: 'kubelet-start',
   about: 'Configure and start the kubelet, which then starts the static Pods',
   flags: 'config cri-socket dry-run image-repository node-name patches',
-  async run({ process, units, changes, patches, cluster, node, timeouts }) {
+  async run({ process, units, changes, patches, cluster, node }) {
     await changes.write(await patches.applyToFiles(kubeletFiles(cluster, node, process.hostname, releaseOf(process))));
-    await changes.perform('start the kubelet', () => startKubelet(process, units, timeouts.kubeletHealthCheck));
+    await changes.perform('start the kubelet', () => startKubelet(process, units));
   },
 };
 
 export const waitControlPlane: InitPhase = {
   name: 'wait-control-plane',
-  about: 'Wait until the static pods are healthy',
+  about: 'Wait until the kubelet and the static pods are healthy',
   shownSince: 'kubeadmEtcdJoinPhase',
   run: (run) =>
     run.changes.perform("wait for the API Server's /healthz endpoint to return 'ok'", async () => {
       await run.process.stdout.write(
         `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFESTS_DIRECTORY}"\n`,
       );
-      await awaitControlPlane(run.process, run.node, run.timeouts.controlPlaneComponentHealthCheck);
-      await waitForApiServer(run.process, run.client(), run.timeouts.controlPlaneComponentHealthCheck);
+      await awaitKubelet(run.waiter);
+      await awaitControlPlane(run.waiter, run.node, run.client());
     }),
 };
 

@@ -24,10 +24,10 @@ import { ignoredChecksOf } from '../preflight.ts';
 import { provisionControlPlane } from '../provision.ts';
 import { configDocuments, kubernetesVersionOf, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
 import { hasUnrestrictedAdmin } from '../substitutes.ts';
-import type { Timeouts } from '../timeouts.ts';
 import { plannedToken, type TokenSettings } from '../token-settings.ts';
 import { requireValid, validateCertificateKey, validateCluster, validateNode } from '../validation.ts';
 import { requireSupportedVersion } from '../version-skew.ts';
+import type { Waiter } from '../waiter.ts';
 import type { Phase, WorkflowRun } from '../workflow.ts';
 
 /** The state of one run of init, or of a single phase. The files and the client are created on first use. */
@@ -38,7 +38,7 @@ export interface InitRun extends WorkflowRun {
   readonly kubeletVersion: string | undefined;
   readonly changes: Changes;
   readonly patches: Patches;
-  readonly timeouts: Timeouts;
+  readonly waiter: Waiter;
   readonly cluster: ClusterConfiguration;
   readonly node: NodeConfiguration;
   readonly token: string;
@@ -137,7 +137,7 @@ export const configuredCluster = (process: Process, flags: Flags): ResolvedConfi
   resolveConfiguration(process, flags, flags.text('config') ? readDocuments(process, flags.text('config'), 'config') : undefined);
 
 /** Reads the flags and the configuration file. Throws CommandError for a conflict or an invalid value. */
-export function planInit({ process, flags, units, packages, timeouts }: Invocation): InitRun {
+export function planInit({ process, flags, units, packages, waiter }: Invocation): InitRun {
   const { cluster, node, init } = resolveConfiguration(process, flags, configDocuments(process, flags));
   const { token, ...tokenOptions } = plannedToken(process, flags, flags.get('token') || undefined, init.bootstrapTokens?.[0]);
   let generated: readonly GeneratedFile[] | undefined;
@@ -148,9 +148,9 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
     flags,
     units,
     kubeletVersion: packages.kubeletVersion?.(files),
-    timeouts,
+    waiter,
     patches: patchesOf(process, flags, init),
-    changes: changesOf(process, flags.on('dry-run', init.dryRun)),
+    changes: changesOf(waiter, flags.on('dry-run', init.dryRun)),
     cluster,
     node,
     token,

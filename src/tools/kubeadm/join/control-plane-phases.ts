@@ -3,17 +3,17 @@ import { releaseOf } from '#releases';
 import { ADMIN_CONF, clientAt } from '../api-access.ts';
 import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { downloadCertificates } from '../certificates-secret.ts';
-import type { GeneratedFile } from '../configuration.ts';
-import { awaitControlPlane } from '../control-plane-health.ts';
+import { localEndpoint, type GeneratedFile } from '../configuration.ts';
+import { awaitControlPlane } from '../health-checks.ts';
 import { markAsControlPlane } from '../init/cluster-phases.ts';
 import { PKI_DIRECTORY, readOrCreateClusterPki } from '../pki.ts';
 import { provisionControlPlane } from '../provision.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import { newManifests } from '../upgrade/static-pods.ts';
+import { NotYet } from '../waiter.ts';
 import { checkSharedCertificates, joinEtcd } from './control-plane.ts';
 import { bootstrapClient } from './discovery.ts';
 import { etcdEndpoints, etcdMembers } from './etcd-members.ts';
-import { retryUntilTimeout } from './retry.ts';
 import { DISCOVERY_FLAGS, ENDPOINT_USAGE, type JoinPhase, type JoinRun } from './plan.ts';
 
 const FLAGS = 'config control-plane dry-run';
@@ -44,11 +44,7 @@ async function downloadCerts(run: JoinRun): Promise<void> {
   const client = bootstrapClient(process, discovered, run.target());
   await process.stdout.write(`[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n`);
   await changes.perform(`save the certificates to "${PKI_DIRECTORY}"`, async () => {
-    await retryUntilTimeout(
-      process,
-      () => downloadCertificates(process, client, discovered.cluster, certificateKey),
-      run.timeouts.kubernetesAPICall,
-    );
+    await downloadCertificates(process, client, discovered.cluster, certificateKey);
     await process.stdout.write(`[download-certs] Saving the certificates to the folder: "${PKI_DIRECTORY}"\n`);
   });
   client.close();
@@ -124,17 +120,16 @@ export const controlPlanePrepare: JoinPhase = {
 };
 
 /** Waits for etcd's endpoints. They're read from etcd's mirror pods, which a cluster that has just started may not have yet. */
-async function awaitEtcdEndpoints({ process, timeouts }: JoinRun): Promise<string[]> {
+async function awaitEtcdEndpoints({ process, waiter }: JoinRun): Promise<string[]> {
   const client = clientAt(process, ADMIN_CONF);
   try {
-    return await retryUntilTimeout(
-      process,
+    return await waiter.until(
+      { limit: 'kubernetesAPICall', failure: 'could not retrieve the list of etcd endpoints', level: 4 },
       async () => {
         const endpoints = await etcdEndpoints(client);
-        if (endpoints.length === 0) throw new Error('could not retrieve the list of etcd endpoints');
+        if (endpoints.length === 0) throw new NotYet('found no etcd pods');
         return endpoints;
       },
-      timeouts.kubernetesAPICall,
     );
   } finally {
     client.close();
@@ -143,7 +138,7 @@ async function awaitEtcdEndpoints({ process, timeouts }: JoinRun): Promise<strin
 
 export const checkEtcd: JoinPhase = {
   name: 'check-etcd',
-  about: 'Check that every etcd member answers',
+  about: "Check that a majority of etcd's members is healthy",
   isHidden: true,
   run: ifControlPlane(async (run) => {
     const { process, changes, node } = run;
@@ -154,7 +149,8 @@ export const checkEtcd: JoinPhase = {
       // When resuming an interrupted join, don't check this node's own etcd member. It might be down until the next phase starts the
       // kubelet.
       const isResumed = process.files.stat(`${MANIFESTS_DIRECTORY}/etcd.yaml`) !== undefined;
-      await etcdMembers(process, endpoints, run.timeouts.etcdAPICall).checkHealth(isResumed ? node.name : undefined);
+      const members = etcdMembers(run.waiter, endpoints);
+      await members.checkHealth(await members.voterEndpoints(isResumed ? node.name : undefined), run.packages.needsEveryMember);
     });
   }),
 };
@@ -165,7 +161,7 @@ async function addEtcdMember(run: JoinRun): Promise<void> {
   if (cluster.etcd.kind !== 'local')
     return process.stdout.write('[control-plane-join] Using external etcd - no local stacked instance added\n');
   return changes.perform('add a member to the etcd cluster and write its static Pod manifest', async () => {
-    await joinEtcd(process, cluster, node, await awaitEtcdEndpoints(run), run.timeouts.etcdAPICall, run.patches);
+    await joinEtcd(process, cluster, node, await awaitEtcdEndpoints(run), run.waiter, run.patches);
   });
 }
 
@@ -202,7 +198,9 @@ export const controlPlaneJoin: JoinPhase = {
 export const waitControlPlane: JoinPhase = {
   name: 'wait-control-plane',
   about: 'Wait until the static pods are healthy',
-  run: ifControlPlane(({ process, changes, node, timeouts }) =>
-    changes.perform('wait for the control plane', () => awaitControlPlane(process, node, timeouts.controlPlaneComponentHealthCheck)),
+  run: ifControlPlane(({ process, changes, node, waiter }) =>
+    changes.perform('wait for the control plane', () =>
+      awaitControlPlane(waiter, node, clientAt(process, ADMIN_CONF, `https://${localEndpoint(node)}`)),
+    ),
   ),
 };

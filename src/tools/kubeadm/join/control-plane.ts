@@ -1,4 +1,5 @@
 /** Checks that a control plane node can join, and adds its etcd member as a learner before promoting it. */
+import { aggregateText } from '#client';
 import type { Process } from '#host';
 import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
@@ -6,6 +7,7 @@ import type { ClusterConfiguration, NodeConfiguration } from '../configuration.t
 import type { Patches } from '../patches.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { etcdPod, manifestFile } from '../static-pods.ts';
+import { Waiter } from '../waiter.ts';
 import { etcdMembers } from './etcd-members.ts';
 
 const unsatisfied = (cause: string): CommandError =>
@@ -33,7 +35,7 @@ export function checkSharedCertificates({ files }: Process, { etcd }: ClusterCon
     const [part, file] = path.endsWith('.key') ? ['key', 'private key'] : ['certificate', 'certificate'];
     return [`failure loading ${part} for ${owner}: couldn't load the ${file} file ${path}: open ${path}: no such file or directory`];
   });
-  if (problems.length > 0) throw unsatisfied(problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]!);
+  if (problems.length > 0) throw unsatisfied(aggregateText(problems));
 }
 
 /** Adds this machine to the etcd cluster at `endpoints` as a learner, writes its manifest, and promotes it. It's idempotent. */
@@ -42,11 +44,11 @@ export async function joinEtcd(
   cluster: ClusterConfiguration,
   node: NodeConfiguration,
   endpoints: readonly string[],
-  timeoutMs?: number,
+  waiter = new Waiter(process),
   patches?: Patches,
 ): Promise<void> {
   const { files, stdout } = process;
-  const etcdCluster = etcdMembers(process, endpoints, timeoutMs);
+  const etcdCluster = etcdMembers(waiter, endpoints);
   const { member, members } = await etcdCluster.addLearner(`https://${node.address}:2380`);
   await stdout.write(
     '[etcd] Announced new etcd member joining to the existing etcd cluster\n[etcd] Creating static Pod manifest for "etcd"\n',
@@ -58,6 +60,7 @@ export async function joinEtcd(
   const pod = etcdPod(cluster, node, initial, true);
   writeFiles(files, [manifestFile(patches ? await patches.applyTo('etcd', pod) : pod)]);
   await files.sync();
-  await stdout.write('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
   await etcdCluster.promote(member.id);
+  await stdout.write('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
+  await etcdCluster.awaitAvailable(await etcdCluster.voterEndpoints(), 8, 5_000);
 }

@@ -2,15 +2,17 @@
  * kubeadm's token discovery. A joining machine reads cluster-info anonymously, and verifies the token's signature and the CA's hash. It
  * then authenticates with the token to read the cluster's configuration.
  */
-import type { ConfigMap } from '#api';
-import { resources, restClient, type Kubeconfig, type RestClient, type RestConfig } from '#client';
+import { resources, type Kubeconfig, type RestClient, type RestConfig } from '#client';
 import type { Crypto, Identity, Process } from '#host';
 import { decodeBase64, decodeBase64Text, encodeBase64Url, toHex } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
-import { userAgentOf } from '../api-access.ts';
+import { clientWith, readingConfigurationMessage } from '../api-access.ts';
 import { CommandError } from '../command-error.ts';
-import { parseClusterConfiguration } from '../configuration-file.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
+import { awaitConfiguration, FETCH_FAILURE } from '../upgrade/cluster-state.ts';
+import { NotYet, withContext, type Waiter } from '../waiter.ts';
+
+const DISCOVERY_INTERVAL_MS = 5_000;
 
 /** The discovery settings of `kubeadm join`. */
 export interface JoinTarget {
@@ -50,16 +52,6 @@ export function isSignedByToken(crypto: Crypto, jws: string, content: string, se
   );
 }
 
-const clientWith = (process: Process, config: RestConfig): RestClient =>
-  restClient({
-    network: process.network,
-    clock: process.clock,
-    files: process.files,
-    config,
-    userAgent: userAgentOf(process),
-    retriesResets: true,
-  });
-
 /** Creates a client that trusts the discovered CA and uses the bootstrap credentials. */
 export const bootstrapClient = (
   process: Process,
@@ -73,55 +65,64 @@ export const bootstrapClient = (
     namespace: 'default',
   });
 
-/** Reads ConfigMaps in order, and closes the client. */
-async function readConfigMaps(client: RestClient, namespace: string, ...names: string[]): Promise<ConfigMap['data'][]> {
+/** Waits until cluster-info has a signature for the token. A new token's takes a moment to appear, and an unknown token's never does. */
+async function signedClusterInfo(waiter: Waiter, config: RestConfig, tokenId: string): Promise<{ text: string; signature: string }> {
+  const client = clientWith(waiter.process, config);
+  const wait = { limit: 'discovery', intervalMs: DISCOVERY_INTERVAL_MS, note: '[discovery] Retrying due to error', level: 1 } as const;
   try {
-    const found = [];
-    for (const name of names) found.push((await client.get(resources.configmaps, name, namespace)).data);
-    return found;
+    return await waiter.until(wait, async () => {
+      await waiter.log(1, `[discovery] Waiting for the cluster-info ConfigMap to receive a JWS signature for token ID "${tokenId}"`);
+      const request = client.get(resources.configmaps, 'cluster-info', 'kube-public');
+      const { data } = await withContext('failed to request the cluster-info ConfigMap', request);
+      const signature = data?.[`jws-kubeconfig-${tokenId}`];
+      if (signature === undefined)
+        throw new NotYet(`could not find a JWS signature in the cluster-info ConfigMap for token ID "${tokenId}"`);
+      return { text: data?.['kubeconfig'] ?? '', signature };
+    });
   } finally {
     client.close();
   }
 }
 
-async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes }: JoinTarget): Promise<Omit<Discovered, 'cluster'>> {
-  const { crypto } = process;
+async function verifiedClusterInfo(waiter: Waiter, { endpoint, token, caHashes }: JoinTarget): Promise<Omit<Discovered, 'cluster'>> {
+  const { crypto } = waiter.process;
   const [tokenId = '', secret = ''] = token.split('.');
-  const server = `https://${endpoint}`;
-  const anonymous = clientWith(process, { server, insecureSkipVerify: true, namespace: 'default' } as RestConfig);
-  const [info] = await readConfigMaps(anonymous, 'kube-public', 'cluster-info');
-  const text = info?.['kubeconfig'] ?? '';
-  const signature = info?.[`jws-kubeconfig-${tokenId}`];
-  // Throw a plain Error instead of a CommandError so that the caller retries, because a new token's signature takes a moment to appear.
-  if (signature === undefined)
-    throw new Error(
-      `couldn't validate the identity of the API Server: could not find a JWS signature in the cluster-info ConfigMap for token ID "${tokenId}"`,
-    );
+  const anonymous = { server: `https://${endpoint}`, namespace: 'default' };
+  await waiter.log(1, `[discovery] Created cluster-info discovery client, requesting info from "${endpoint}"`);
+  const { text, signature } = await signedClusterInfo(waiter, { ...anonymous, insecureSkipVerify: true }, tokenId);
   if (!isSignedByToken(crypto, signature, text, secret))
-    throw new CommandError(
-      "couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
-    );
-  const config = readYaml(text) as Kubeconfig;
-  const caPem = decodeBase64Text(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
+    throw new CommandError("failed to verify JWS signature of received cluster info object, can't trust this API Server");
+  const published = (readYaml(text) as Kubeconfig).clusters?.[0]?.cluster;
+  const caPem = decodeBase64Text(published?.['certificate-authority-data'] ?? '');
   // During a CA rotation, cluster-info holds several CAs.
   const rootCas = crypto.certificatesFromPem(caPem);
   if (rootCas.length === 0) throw new CommandError('cluster CA found in cluster-info ConfigMap is invalid');
-  const hashes = rootCas.map((ca) => caCertHash(crypto, ca.publicKey));
-  if (caHashes.length > 0 && !hashes.some((hash) => caHashes.includes(hash)))
-    throw new CommandError(
-      `couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hashes.join(':')}" are pinned`,
-    );
-  return { caPem, server: config.clusters?.[0]?.cluster.server ?? server };
+  if (caHashes.length > 0) {
+    const hashes = rootCas.map((ca) => caCertHash(crypto, ca.publicKey));
+    if (!hashes.some((hash) => caHashes.includes(hash)))
+      throw new CommandError(
+        `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hashes.join(':')}" are pinned`,
+      );
+    await waiter.log(1, `[discovery] Requesting info from "${endpoint}" again to validate TLS against the pinned public key`);
+    await signedClusterInfo(waiter, { ...anonymous, rootCas }, tokenId);
+  }
+  return { caPem, server: published?.server ?? anonymous.server };
 }
 
-/**
- * Verifies the cluster and reads its configuration. Rejects with CommandError if verification fails, or with the client's error if no API
- * server responds.
- */
-export async function discover(process: Process, target: JoinTarget): Promise<Discovered> {
-  const info = target.caPem ? { caPem: target.caPem, server: `https://${target.endpoint}` } : await verifiedClusterInfo(process, target);
-  const trusted = bootstrapClient(process, info, target);
-  const [data, shared] = await readConfigMaps(trusted, 'kube-system', 'kubeadm-config', 'kubelet-config');
-  const kubelet = readYaml(shared?.['kubelet'] ?? '') ?? {};
-  return { cluster: { ...parseClusterConfiguration(data?.['ClusterConfiguration'] ?? ''), kubelet }, ...info };
+/** Verifies the cluster, and then reads its configuration. Rejects with CommandError. */
+export async function discover(waiter: Waiter, target: JoinTarget): Promise<Discovered> {
+  const { process } = waiter;
+  const info = target.caPem
+    ? { caPem: target.caPem, server: `https://${target.endpoint}` }
+    : await withContext("couldn't validate the identity of the API Server", verifiedClusterInfo(waiter, target));
+  await process.stdout.write(readingConfigurationMessage(process, 'preflight'));
+  const client = bootstrapClient(process, info, target);
+  try {
+    const cluster = await withContext(FETCH_FAILURE, awaitConfiguration(waiter, client));
+    const request = client.get(resources.configmaps, 'kubelet-config', 'kube-system');
+    const { data } = await withContext(`${FETCH_FAILURE}: failed to get component configs`, request);
+    return { cluster: { ...cluster, kubelet: readYaml(data?.['kubelet'] ?? '') ?? {} }, ...info };
+  } finally {
+    client.close();
+  }
 }

@@ -1,15 +1,12 @@
 /** kubeadm's membership operations on a stacked etcd cluster: list, check, add, promote and remove. */
 import type { Pod } from '#api';
-import { resources, type RestClient } from '#client';
+import { aggregateText, resources, type RestClient } from '#client';
 import type { etcd } from '#contracts';
-import { isEtcdError } from '#etcd/errors';
 import { createRpcClient, NetworkError, resolvingNetwork, RpcError, type DialOptions, type Process } from '#host';
 import { CommandError } from '../command-error.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
+import { NotYet, withContext, type Waiter } from '../waiter.ts';
 
-/** The retry interval and the overall timeout (kubeadm's etcdAPICall). */
-const RETRY_MS = 500;
-const RETRY_TIMEOUT_MS = 120_000;
 const CALL_TIMEOUT_MS = 10_000;
 
 const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
@@ -23,11 +20,15 @@ export async function etcdEndpoints(client: RestClient): Promise<string[]> {
 /** A client for etcd's membership API. Each call tries the endpoints in order until one responds. */
 export interface EtcdMembers {
   list(): Promise<readonly etcd.Member[]>;
-  /** Waits until every voting member answers, except the one named `exempt`. Rejects with CommandError after two minutes. */
-  checkHealth(exempt: string | undefined): Promise<void>;
+  /** Returns the client URLs of the voting members that have started, except the one named `exempt`. */
+  voterEndpoints(exempt?: string): Promise<string[]>;
+  /** Rejects with CommandError unless a majority of `voters` is healthy, or all. Each one that doesn't answer takes the whole timeout. */
+  checkHealth(voters: readonly string[], needsAll?: boolean): Promise<void>;
+  /** Repeats that check until it passes. */
+  awaitAvailable(voters: readonly string[], attempts: number, intervalMs: number): Promise<void>;
   /** Adds a learner, or returns the existing member with this peer URL. */
   addLearner(peerUrl: string): Promise<{ readonly member: etcd.Member; readonly members: readonly etcd.Member[] }>;
-  /** Retries until the learner has caught up and etcd makes it a voting member. */
+  /** Waits until the learner has started, and then until it has caught up and etcd makes it a voting member. */
   promote(id: string): Promise<void>;
   remove(id: string): Promise<void>;
 }
@@ -67,72 +68,74 @@ async function callAny<Response>(
   throw failure;
 }
 
+/** Returns why a member isn't healthy, or undefined if it is. */
+async function problemOf(waiter: Waiter, options: DialOptions, endpoint: string): Promise<string | undefined> {
+  try {
+    const { errors } = await waiter.until({ limit: 'etcdAPICall', note: `Failed to get etcd status for ${endpoint}` }, () =>
+      callAny<etcd.StatusResponse>(waiter.process, options, [endpoint], 'Maintenance/Status', {}),
+    );
+    return errors.length === 0 ? undefined : `member ${endpoint} is not healthy: ${errors.join(',')}`;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    return `the status of member ${endpoint} is not available: ${error.message}`;
+  }
+}
+
+async function requireQuorum(waiter: Waiter, options: DialOptions, voters: readonly string[], needsAll = false): Promise<void> {
+  const problems: string[] = [];
+  for (const endpoint of voters) {
+    const problem = await problemOf(waiter, options, endpoint);
+    if (problem !== undefined) problems.push(problem);
+  }
+  if (problems.length === 0) return;
+  const hasQuorum = problems.length < voters.length / 2;
+  await waiter.log(1, `[etcd] cluster has quorum: ${hasQuorum}; some members are not healthy: ${aggregateText(problems)}`);
+  if (!hasQuorum || needsAll) throw new NotYet(aggregateText(problems));
+}
+
 /** Creates a client for the `endpoints` URLs that authenticates with this machine's healthcheck-client certificate. */
-export function etcdMembers(process: Process, endpoints: readonly string[], timeoutMs = RETRY_TIMEOUT_MS): EtcdMembers {
-  const { clock, telemetry } = process;
-  const options = dialOptions(process);
-  const once = <Response>(method: string, request: unknown): Promise<Response> => callAny(process, options, endpoints, method, request);
-  const requireAnswer = async ({ clientUrls }: etcd.Member): Promise<void> => {
-    try {
-      await callAny(process, options, clientUrls, 'Maintenance/Status', {});
-    } catch (error) {
-      if (!(error instanceof RpcError) && !(error instanceof NetworkError)) throw error;
-      throw new CommandError(`failed to dial endpoint ${clientUrls.join(',')} with maintenance client: context deadline exceeded`);
-    }
-  };
-  /** Retries until the timeout. `isDone` recognizes errors that mean the work is already done. */
-  const withRetries = async <Response>(
-    what: string,
-    act: () => Promise<Response>,
-    isDone: (error: Error) => boolean = () => false,
-  ): Promise<Response | undefined> => {
-    const deadlineMs = clock.monotonicMs() + timeoutMs;
-    for (;;) {
-      try {
-        return await act();
-      } catch (error) {
-        if (!(error instanceof Error)) throw error;
-        if (isDone(error)) return undefined;
-        if (clock.monotonicMs() >= deadlineMs) throw new CommandError(`${what}: ${error.message}`);
-        telemetry.log('info', `[etcd] ${what}: ${error.message}. Will retry`);
-      }
-      await clock.sleep(RETRY_MS);
-    }
-  };
+export function etcdMembers(waiter: Waiter, endpoints: readonly string[]): EtcdMembers {
+  const options = dialOptions(waiter.process);
+  const call = <Response>(method: string, request: unknown): Promise<Response> =>
+    callAny(waiter.process, options, endpoints, method, request);
   const list = async (): Promise<readonly etcd.Member[]> =>
-    (await once<etcd.MemberListResponse>('Cluster/MemberList', { linearizable: true })).members;
+    (await call<etcd.MemberListResponse>('Cluster/MemberList', { linearizable: true })).members;
+  const sync = (): Promise<readonly etcd.Member[]> =>
+    waiter.until({ limit: 'etcdAPICall', note: 'Failed to sync etcd endpoints', failure: 'error syncing endpoints with etcd' }, list);
+  // Each attempt at a change lists the members first, because an earlier attempt may have succeeded without a response.
   return {
     list,
-    async checkHealth(exempt) {
-      await withRetries('etcd cluster is not healthy', async () => {
-        // Skip members without a name: they have never started, so they have no client address yet.
-        for (const member of await list())
-          if (!member.isLearner && member.name !== '' && member.name !== exempt) await requireAnswer(member);
+    async voterEndpoints(exempt) {
+      const voters = (await sync()).filter(({ isLearner, name }) => !isLearner && name !== exempt);
+      return voters.flatMap(({ clientUrls }) => clientUrls);
+    },
+    checkHealth: (voters, needsAll) => withContext('etcd cluster is not healthy', requireQuorum(waiter, options, voters, needsAll)),
+    async awaitAvailable(voters, attempts, intervalMs) {
+      try {
+        await waiter.until({ limit: { attempts }, intervalMs }, () => requireQuorum(waiter, options, voters));
+      } catch (error) {
+        throw error instanceof CommandError ? new CommandError('timeout waiting for etcd cluster to be available') : error;
+      }
+    },
+    addLearner: (peerUrl) =>
+      waiter.until({ limit: 'etcdAPICall', note: 'Failed to add etcd member' }, async () => {
+        const members = await list();
+        const member = members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
+        return member ? { member, members } : call('Cluster/MemberAdd', { peerUrls: [peerUrl], isLearner: true });
+      }),
+    async promote(id) {
+      const find = async (): Promise<etcd.Member | undefined> => (await list()).find((member) => member.id === id);
+      await waiter.until({ limit: 'etcdAPICall', note: '[etcd] Waiting for a learner to start', level: 1 }, async () => {
+        // A member gets its name when it first starts.
+        if (!(await find())?.name) throw new NotYet(`the etcd member ${id} is not started`);
+      });
+      await waiter.until({ limit: 'etcdAPICall', note: `[etcd] Promoting the learner ${id} failed` }, async () => {
+        if ((await find())?.isLearner !== false) await call('Cluster/MemberPromote', { id });
       });
     },
-    async addLearner(peerUrl) {
-      const present = (await withRetries('list members', list))!.find(({ peerUrls }) => peerUrls.includes(peerUrl));
-      if (present) return { member: present, members: await list() };
-      const added = await withRetries('add learner', () =>
-        once<etcd.MemberListResponse & { member: etcd.Member }>('Cluster/MemberAdd', { peerUrls: [peerUrl], isLearner: true }),
-      );
-      return { member: added!.member, members: added!.members };
-    },
-    async promote(id) {
-      const isVoter = async (): Promise<boolean> => (await list()).some((member) => member.id === id && !member.isLearner);
-      if (await isVoter()) return;
-      await withRetries(
-        'promote learner',
-        () => once('Cluster/MemberPromote', { id }),
-        (error) => isEtcdError(error, 'notLearner'),
-      );
-    },
-    async remove(id) {
-      await withRetries(
-        'remove member',
-        () => once('Cluster/MemberRemove', { id }),
-        (error) => isEtcdError(error, 'memberNotFound'),
-      );
-    },
+    remove: (id) =>
+      waiter.until({ limit: 'etcdAPICall', note: 'Failed to remove etcd member' }, async () => {
+        if ((await list()).some((member) => member.id === id)) await call('Cluster/MemberRemove', { id });
+      }),
   };
 }

@@ -12,13 +12,12 @@ import { requireFixed } from '../flags.ts';
 import { patchesOf, type Patches } from '../patches.ts';
 import { ignoredChecksOf } from '../preflight.ts';
 import { configDocument, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
-import type { Timeouts } from '../timeouts.ts';
 import { TOKEN } from '../tokens.ts';
-import { readConfiguration } from '../upgrade/cluster-state.ts';
+import { awaitConfiguration, FETCH_FAILURE } from '../upgrade/cluster-state.ts';
 import { requireValid, validateCertificateKey, validateEndpoint } from '../validation.ts';
+import { withContext, type Waiter } from '../waiter.ts';
 import type { Phase, WorkflowRun } from '../workflow.ts';
 import { discover, type Discovered, type JoinTarget } from './discovery.ts';
-import { retryUntilTimeout } from './retry.ts';
 
 /** The state of one run of join, or of a single phase. Discovery runs on first use. */
 export interface JoinRun extends WorkflowRun {
@@ -29,7 +28,7 @@ export interface JoinRun extends WorkflowRun {
   readonly isWhole: boolean;
   readonly changes: Changes;
   readonly patches: Patches;
-  readonly timeouts: Timeouts;
+  readonly waiter: Waiter;
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
   readonly certificateKey: string | undefined;
@@ -118,7 +117,7 @@ export function validateJoinDocument(document: object): void {
 }
 
 /** Reads the flags and the configuration file. Throws CommandError for a conflict or an invalid value. */
-export function planJoin({ process, flags, args, units, packages, timeouts }: Invocation, isWhole: boolean): JoinRun {
+export function planJoin({ process, flags, args, units, packages, waiter }: Invocation, isWhole: boolean): JoinRun {
   const settings = configDocument<JoinSettings>(process, flags, 'JoinConfiguration');
   const { controlPlane, discovery, nodeRegistration } = settings;
   requireFixed('cert-dir', settings.caCertPath?.replace(/\/ca\.crt$/, ''), 'caCertPath');
@@ -130,16 +129,15 @@ export function planJoin({ process, flags, args, units, packages, timeouts }: In
   const certificateKey = flags.text('certificate-key') || controlPlane?.certificateKey;
   requireValid(validateCertificateKey('controlPlane.certificateKey', certificateKey));
   let found: Promise<Discovered> | undefined;
-  const discovered = (): Promise<Discovered> =>
-    (found ??= retryUntilTimeout(process, () => discover(process, target()), timeouts.discovery));
+  const discovered = (): Promise<Discovered> => (found ??= discover(waiter, target()));
   return {
     process,
     units,
     packages,
     isWhole,
-    timeouts,
+    waiter,
     patches: patchesOf(process, flags, settings),
-    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    changes: changesOf(waiter, flags.on('dry-run', settings.dryRun)),
     node: nodeOf(process, flags, { nodeRegistration, localAPIEndpoint: controlPlane?.localAPIEndpoint }),
     isControlPlane: flags.on('control-plane', Boolean(controlPlane)),
     certificateKey,
@@ -148,6 +146,8 @@ export function planJoin({ process, flags, args, units, packages, timeouts }: In
     target,
     discovered,
     cluster: async () =>
-      !hasTarget && process.files.stat(ADMIN_CONF) ? readConfiguration(clientAt(process, ADMIN_CONF)) : (await discovered()).cluster,
+      !hasTarget && process.files.stat(ADMIN_CONF)
+        ? withContext(FETCH_FAILURE, awaitConfiguration(waiter, clientAt(process, ADMIN_CONF)))
+        : (await discovered()).cluster,
   };
 }

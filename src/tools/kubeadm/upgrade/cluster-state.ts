@@ -3,6 +3,7 @@ import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { ClusterConfiguration } from '../configuration.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
+import type { Waiter } from '../waiter.ts';
 
 /** The static pods whose image tag is the cluster's Kubernetes version (unlike etcd's), in upgrade order. */
 export const CONTROL_PLANE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -21,6 +22,12 @@ export async function readConfiguration(client: RestClient, timeoutMs?: number):
   const { data } = await client.get(resources.configmaps, 'kubeadm-config', 'kube-system', { timeoutMs });
   return parseClusterConfiguration(data?.['ClusterConfiguration'] ?? '');
 }
+
+export const FETCH_FAILURE = 'unable to fetch the kubeadm-config ConfigMap';
+
+/** Like `readConfiguration`, but retries after any error of the request. Rejects with CommandError. */
+export const awaitConfiguration = (waiter: Waiter, client: RestClient): Promise<ClusterConfiguration> =>
+  waiter.until({ limit: 'kubernetesAPICall', failure: 'failed to get config map' }, () => readConfiguration(client));
 
 /** Versions of the static pods with the label `tier=control-plane`. */
 export async function controlPlaneVersions(client: RestClient): Promise<ComponentVersion[]> {

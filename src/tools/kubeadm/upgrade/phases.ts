@@ -12,13 +12,14 @@ import { imageOf } from '../configuration.ts';
 import { isKubeletConfigObject } from '../init/cluster-phases.ts';
 import { readCa } from '../pki.ts';
 import { checkImages, ignoredChecksOf } from '../preflight.ts';
+import { withContext } from '../waiter.ts';
 import type { Phase } from '../workflow.ts';
 import { controlPlaneVersions } from './cluster-state.ts';
 import { upgradeEtcd } from './etcd.ts';
 import { removeObsoleteFlags, sharedKubeletConfig, upgradeKubeletConfig } from './kubelet.ts';
 import { checkNodes, enforcePolicy } from './preflight.ts';
 import type { UpgradeRun } from './run.ts';
-import { backupDirectory, DEFAULT_MANIFEST_TIMEOUT_MS, manifestsDiff, newManifests, replaceManifests } from './static-pods.ts';
+import { awaitHashes, backupDirectory, manifestsDiff, newManifests, replaceManifests } from './static-pods.ts';
 
 type UpgradePhase = Phase<UpgradeRun>;
 
@@ -56,28 +57,34 @@ const nodePreflight: UpgradePhase = {
   },
 };
 
+async function upgradeStaticPods(run: UpgradeRun, manifests: ReturnType<typeof newManifests>): Promise<void> {
+  const { process, flags, settings, waiter, node } = run;
+  const cluster = await run.cluster();
+  const replacement = { waiter, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests') };
+  const hashes = await awaitHashes(replacement, manifests);
+  if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) await renewAll(process, cluster);
+  await process.files.sync();
+  if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
+    await upgradeEtcd(replacement, cluster, run.patches);
+  await replaceManifests(replacement, manifests, hashes);
+}
+
 const controlPlane: UpgradePhase = {
   name: 'control-plane',
   about: 'Upgrade the control plane instance on this node, if there is one',
   flags: `${FLAGS} certificate-renewal etcd-upgrade patches`,
   async run(run) {
-    const { process, flags, settings, changes, node } = run;
+    const { process, changes, node } = run;
     const { stdout } = process;
     if (!run.isControlPlane) return stdout.write('[upgrade/control-plane] Skipping phase. Not a control plane node.\n');
     const cluster = await run.cluster();
-    const timeoutMs = run.timeouts.upgradeManifests ?? DEFAULT_MANIFEST_TIMEOUT_MS;
     const manifests = await run.patches.applyToFiles(newManifests(process.files, cluster, node));
     if (changes.isDryRun) await stdout.write(manifestsDiff(process, manifests));
     return changes.perform(`upgrade the static Pods of this node to "${cluster.kubernetesVersion}"`, async () => {
       await stdout.write(
-        `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${cluster.kubernetesVersion}" (timeout: ${formatDuration(timeoutMs)})...\n`,
+        `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${cluster.kubernetesVersion}" (timeout: ${formatDuration(run.waiter.timeouts.upgradeManifests)})...\n`,
       );
-      if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) await renewAll(process, cluster);
-      await process.files.sync();
-      const replacement = { process, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests'), timeoutMs };
-      if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
-        await upgradeEtcd(replacement, cluster, run.patches, run.timeouts.etcdAPICall);
-      await replaceManifests(replacement, manifests);
+      await withContext("couldn't complete the static pod upgrade", upgradeStaticPods(run, manifests));
       await stdout.write('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
     });
   },

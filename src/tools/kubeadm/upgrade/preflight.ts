@@ -4,24 +4,26 @@
 import type { Node } from '#api';
 import { resources } from '#client';
 import { releaseOf } from '#releases';
-import { isNodeReady } from '#rules';
+import { isControlPlaneNode, isNodeReady } from '#rules';
 import { CommandError } from '../command-error.ts';
-import { ignoredChecksOf, reportChecks } from '../preflight.ts';
+import { ignoredChecksOf, reportChecks, type FailedCheck } from '../preflight.ts';
+import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import { upgradeProblems } from '../version-skew.ts';
-import type { ComponentVersion } from './cluster-state.ts';
+import { CONTROL_PLANE_COMPONENTS, type ComponentVersion } from './cluster-state.ts';
 import type { UpgradeRun } from './run.ts';
 
-/** Returns the kubelets' versions. Rejects with CommandError if a control plane node isn't ready. */
-export async function checkNodes({ process, flags, settings, client }: UpgradeRun): Promise<ComponentVersion[]> {
+/** Returns the kubelets' versions. Rejects with CommandError if a control plane node isn't ready, or this one lacks a manifest. */
+export async function checkNodes({ process, flags, settings, client, isControlPlane }: UpgradeRun): Promise<ComponentVersion[]> {
   await process.stdout.write('[upgrade] Running cluster health checks\n');
   const nodes = (await client().list(resources.nodes)).items as Node[];
-  const down = nodes.filter((node) => node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined && !isNodeReady(node));
-  const text = `there are NotReady control-planes in the cluster: [${down.map(({ metadata }) => metadata.name).join(' ')}]`;
-  await reportChecks(
-    process,
-    down.length > 0 ? [{ check: 'ControlPlaneNodesReady', text }] : [],
-    ignoredChecksOf(flags, settings.ignorePreflightErrors),
-  );
+  const down = nodes.filter((node) => isControlPlaneNode(node) && !isNodeReady(node));
+  const failed: FailedCheck[] = [];
+  const names = down.map(({ metadata }) => metadata.name).join(' ');
+  if (names) failed.push({ check: 'ControlPlaneNodesReady', text: `there are NotReady control-planes in the cluster: [${names}]` });
+  const missing = CONTROL_PLANE_COMPONENTS.map((name) => `${MANIFESTS_DIRECTORY}/${name}.yaml`).filter((path) => !process.files.stat(path));
+  if (missing.length > 0 && isControlPlane)
+    failed.push({ check: 'StaticPodManifest', text: `manifest files not found: [${missing.join(' ')}]` });
+  await reportChecks(process, failed, ignoredChecksOf(flags, settings.ignorePreflightErrors));
   return nodes.map(({ metadata, status }) => ({
     component: 'kubelet',
     node: metadata.name,

@@ -15,10 +15,10 @@ import { KUBELET_FLAGS } from '../kubelet-start.ts';
 import { patchesOf, type Patches } from '../patches.ts';
 import { configDocument, kubernetesVersionOf, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
-import type { Timeouts } from '../timeouts.ts';
 import { requireSupportedVersion } from '../version-skew.ts';
+import { withContext, type Waiter } from '../waiter.ts';
 import type { WorkflowRun } from '../workflow.ts';
-import { readConfiguration } from './cluster-state.ts';
+import { awaitConfiguration, FETCH_FAILURE } from './cluster-state.ts';
 
 type Verb = 'apply' | 'diff' | 'node' | 'plan';
 
@@ -42,7 +42,7 @@ export interface UpgradeRun extends WorkflowRun {
   readonly settings: UpgradeSettings;
   readonly changes: Changes;
   readonly patches: Patches;
-  readonly timeouts: Timeouts;
+  readonly waiter: Waiter;
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
   /** The version that was asked for, if any. */
@@ -66,7 +66,7 @@ function currentEndpoint({ files }: Process): NodeSettings['localAPIEndpoint'] {
 }
 
 /** Reads the flags and the configuration file. Throws CommandError for a conflict or an invalid value. */
-export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb: Verb): UpgradeRun {
+export function planUpgrade({ process, flags, args, waiter }: Invocation, verb: Verb): UpgradeRun {
   const settings = configDocument<Partial<Record<Verb, UpgradeSettings>>>(process, flags, 'UpgradeConfiguration')[verb] ?? {};
   const given = args[0] ?? settings.kubernetesVersion;
   if (given === '') throw new CommandError('the version may not be empty');
@@ -78,12 +78,9 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
   const currentCluster = async (): Promise<ClusterConfiguration> => {
     if (read) return read;
     if (verb !== 'diff') await process.stdout.write(readingConfigurationMessage(process, 'upgrade'));
-    read = await readConfiguration(client());
-    requireSupportedVersion(
-      releaseOf(process),
-      read.kubernetesVersion,
-      verb === 'node' ? 'unable to fetch the kubeadm-config ConfigMap: ' : '[upgrade] FATAL: ',
-    );
+    const context = verb === 'node' ? FETCH_FAILURE : '[upgrade] FATAL';
+    read = await withContext(context, awaitConfiguration(waiter, client()));
+    requireSupportedVersion(releaseOf(process), read.kubernetesVersion, `${context}: `);
     if (flags.on('print-config', settings.printConfig))
       await process.stdout.write(`[upgrade/config] Configuration used:\n${clusterConfigurationText(read)}`);
     return read;
@@ -92,9 +89,9 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     process,
     flags,
     settings,
-    timeouts,
+    waiter,
     patches: patchesOf(process, flags, settings),
-    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    changes: changesOf(waiter, flags.on('dry-run', settings.dryRun)),
     node: nodeOf(process, flags, { nodeRegistration: { name: overriddenName(process) }, localAPIEndpoint: currentEndpoint(process) }),
     isControlPlane: process.files.stat(`${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`) !== undefined,
     version,

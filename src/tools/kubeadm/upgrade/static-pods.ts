@@ -1,25 +1,27 @@
-/** Upgrades a control plane node's static pods. It replaces one manifest at a time, and waits until that pod is ready. */
+/**
+ * Upgrades a control plane node's static pods, one manifest at a time. Like the real kubeadm, it never asks whether a pod is ready, so it
+ * reports success for a component that crashes or can't serve.
+ */
 import type { Pod } from '#api';
+import { deepEqual } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
-import { isPodReady } from '#rules';
-import { fileNameTime, formatDuration, unifiedDiff, ignoreFailure } from '#stdlib';
-import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
+import { fileNameTime, formatDuration, unifiedDiff } from '#stdlib';
+import { readYaml, YamlError } from '#stdlib/yaml';
 import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';
 import { withoutSignerIfExternalCa } from '../pki.ts';
-import { apiServerPod, controllerManagerPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from '../static-pods.ts';
+import { apiServerPod, controllerManagerPod, manifestFile, schedulerPod } from '../static-pods.ts';
+import { DEADLINE_EXCEEDED, NotYet, withContext, type Wait, type Waiter } from '../waiter.ts';
 
-export const DEFAULT_MANIFEST_TIMEOUT_MS = 300_000;
-const POLL_INTERVAL_MS = 1_000;
+const WAIT: Wait = { limit: 'upgradeManifests' };
+
+type Manifests = readonly (GeneratedFile & { readonly name: string })[];
+type Hashes = ReadonlyMap<string, string | undefined>;
 
 /** The manifests of a control plane for the cluster's version, in the order they are replaced. */
-export const newManifests = (
-  files: Files,
-  cluster: ClusterConfiguration,
-  node: NodeConfiguration,
-): readonly (GeneratedFile & { readonly name: string })[] =>
+export const newManifests = (files: Files, cluster: ClusterConfiguration, node: NodeConfiguration): Manifests =>
   [apiServerPod(cluster, node), controllerManagerPod(withoutSignerIfExternalCa(files, cluster)), schedulerPod(cluster)].map((pod) => ({
     name: pod.metadata.name,
     ...manifestFile(pod),
@@ -33,85 +35,93 @@ export const manifestsDiff = ({ files }: Process, manifests: readonly GeneratedF
     )
     .join('');
 
-/** Returns the `config.hash` annotation of a component's mirror pod, or undefined unless the pod is ready and runs `image`. */
-async function readyHash({ client, node }: Replacement, name: string, image: string | undefined): Promise<string | undefined> {
-  const pod = await ignoreFailure(
-    client.get(resources.pods, `${name}-${node.name}`, 'kube-system'),
-    'the API server or its etcd member may be restarting',
-  );
-  const isReady = pod && isPodReady(pod);
-  return isReady && pod?.spec?.containers[0]?.image === image ? pod?.metadata.annotations?.['kubernetes.io/config.hash'] : undefined;
-}
-
-/**
- * Whether the new manifest is sure to change the pod's hash. It's false if the old manifest is unreadable or differs only in formatting.
- */
-function changesPod(present: string, content: string): boolean {
-  try {
-    return present !== '' && writeYaml(readYaml(present)) !== content;
-  } catch (error) {
-    if (error instanceof YamlError) return false;
-    throw error;
-  }
-}
-
-async function awaitComponent(replacement: Replacement, name: string, image: string | undefined, oldHash?: string): Promise<void> {
-  const { clock } = replacement.process;
-  const deadlineMs = clock.monotonicMs() + replacement.timeoutMs;
-  for (;;) {
-    const hash = await readyHash(replacement, name, image);
-    if (hash !== undefined && hash !== oldHash) return;
-    if (clock.monotonicMs() >= deadlineMs)
-      throw new CommandError(
-        `[upgrade/apply] FATAL: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: timed out waiting for the condition on ${name}`,
-      );
-    await clock.sleep(POLL_INTERVAL_MS);
-  }
-}
-
 /** Names a new directory for copies of the files that an upgrade replaces. */
 export const backupDirectory = ({ clock }: Process, kind: string): string =>
   `/etc/kubernetes/tmp/kubeadm-${kind}-${fileNameTime(clock.wallMs())}`;
 
 export interface Replacement {
-  readonly process: Process;
+  readonly waiter: Waiter;
   readonly client: RestClient;
   readonly node: NodeConfiguration;
   readonly backup: string;
-  readonly timeoutMs: number;
 }
 
-/** Replaces manifests one at a time. If a component other than etcd doesn't become ready, the replaced manifests are restored. */
-export async function replaceManifests(replacement: Replacement, manifests: ReturnType<typeof newManifests>): Promise<void> {
-  const { process, backup, timeoutMs } = replacement;
-  const { files, stdout } = process;
+/** Returns the hash of the manifest that the kubelet runs, from the component's mirror pod. */
+async function mirrorHash({ client, node }: Replacement, name: string): Promise<string | undefined> {
+  const { metadata } = await withContext(
+    `failed to obtain static Pod hash for component ${name} on Node ${node.name}`,
+    client.get(resources.pods, `${name}-${node.name}`, 'kube-system'),
+  );
+  return metadata.annotations?.['kubernetes.io/config.hash'];
+}
+
+/** Waits until each component has a mirror pod, and returns their hashes by name. */
+export async function awaitHashes(replacement: Replacement, manifests: Manifests): Promise<Hashes> {
+  const hashes = new Map<string, string | undefined>();
+  for (const { name } of manifests) hashes.set(name, await replacement.waiter.until(WAIT, () => mirrorHash(replacement, name)));
+  return hashes;
+}
+
+/** Waits until the kubelet has taken up the new manifest, and the component's pods on all nodes have the phase Running. */
+async function awaitRestart(replacement: Replacement, name: string, oldHash: string | undefined): Promise<void> {
+  const { waiter, client, node } = replacement;
+  const { stdout } = waiter.process;
+  const timeout = formatDuration(waiter.timeouts.upgradeManifests);
+  await stdout.write(
+    `[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${timeout}\n`,
+  );
+  await waiter.until(WAIT, async () => {
+    if ((await mirrorHash(replacement, name)) === oldHash)
+      throw new NotYet(`static Pod hash for component ${name} on Node ${node.name} did not change after ${timeout}: ${DEADLINE_EXCEEDED}`);
+  });
+  const labelSelector = `component=${name}`;
+  let count: number | undefined;
+  await waiter.until(WAIT, async () => {
+    const pods = (await client.list(resources.pods, { namespace: 'kube-system', labelSelector })).items as Pod[];
+    if (pods.length !== count) await stdout.write(`[apiclient] Found ${pods.length} Pods for label selector ${labelSelector}\n`);
+    count = pods.length;
+    if (count === 0) throw new NotYet(`no Pod has the label ${labelSelector}`);
+    const waiting = pods.find(({ status }) => status?.phase !== 'Running');
+    if (waiting) throw new NotYet(`Pod ${waiting.metadata.name} is not Running`);
+  });
+}
+
+/** Whether two manifests describe the same pod, whatever their formatting. Throws CommandError if the present one isn't YAML. */
+function isSamePod(present: GeneratedFile, next: GeneratedFile): boolean {
+  try {
+    return deepEqual(readYaml(present.content), readYaml(next.content));
+  } catch (error) {
+    throw error instanceof YamlError ? new CommandError(`failed to unmarshal manifest for "${present.path}": ${error.message}`) : error;
+  }
+}
+
+/** Replaces manifests one at a time. If a component doesn't restart, it restores the replaced ones and rejects with CommandError. */
+export async function replaceManifests(replacement: Replacement, manifests: Manifests, oldHashes: Hashes): Promise<void> {
+  const { waiter, backup } = replacement;
+  const { files, stdout } = waiter.process;
   const replaced: GeneratedFile[] = [];
   for (const { name, ...manifest } of manifests) {
-    const present = files.stat(manifest.path) ? files.readText(manifest.path) : '';
+    const present = { ...manifest, content: files.readText(manifest.path) };
     await stdout.write(`[upgrade/staticpods] Preparing for "${name}" upgrade\n`);
-    if (present === manifest.content) {
+    if (isSamePod(present, manifest)) {
       await stdout.write(`[upgrade/staticpods] Current and new manifests of ${name} are equal, skipping upgrade\n`);
       continue;
     }
-    const image = (readYaml(manifest.content) as Pod).spec?.containers?.[0]?.image;
-    const oldHash = changesPod(present, manifest.content) ? await readyHash(replacement, name, image) : undefined;
-    replaced.push({ ...manifest, content: present });
-    writeFiles(files, [{ path: `${backup}/${name}.yaml`, content: present, mode: 0o600 }, manifest]);
+    replaced.push(present);
+    writeFiles(files, [{ ...present, path: `${backup}/${name}.yaml` }, manifest]);
     await files.sync();
     await stdout.write(
-      `[upgrade/staticpods] Moving new manifest to "${MANIFESTS_DIRECTORY}/${name}.yaml" and backing up old manifest to "${backup}/${name}.yaml"\n[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${formatDuration(timeoutMs)}\n`,
+      `[upgrade/staticpods] Moving new manifest to "${manifest.path}" and backing up old manifest to "${backup}/${name}.yaml"\n`,
     );
     try {
-      await awaitComponent(replacement, name, image, oldHash);
+      await awaitRestart(replacement, name, oldHashes.get(name));
     } catch (error) {
-      // Don't roll back etcd's manifest: the newer etcd may have converted its data, and the older one would then refuse to start.
-      if (name === 'etcd')
-        throw new CommandError(
-          `fatal error when trying to upgrade the etcd cluster: timed out waiting for the condition. The previous manifest is in "${backup}"`,
-        );
+      if (!(error instanceof CommandError)) throw error;
       writeFiles(files, replaced);
       await files.sync();
-      throw error;
+      throw new CommandError(
+        `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${error.message}`,
+      );
     }
     await stdout.write(`[upgrade/staticpods] Component "${name}" upgraded successfully!\n`);
   }

@@ -1,14 +1,13 @@
 /** The packages that a machine needs to know when it boots. Every start downloads this file, so others belong in full-catalog.ts. */
 import { RESOLVED_FILES } from '#host';
 import { PROGRAMS_BY_PACKAGE } from '#program-index';
-import { etcdVersionOf, type Release } from '#releases';
+import { CONTAINERD_VERSION, etcdVersionOf, type Release } from '#releases';
 import { VENDOR_UNITS } from '#systemd';
 import { APPARMOR_FILES, BASE_SERVICES } from './base-services.ts';
 import { HAPROXY_FILES, KEEPALIVED_FILES } from './load-balancers.ts';
 import type { Package } from './package.ts';
 import { CONTAINERD_UNIT, KUBEADM_DROP_IN, KUBELET_UNIT } from './unit-texts.ts';
 
-export const CONTAINERD_VERSION = '2.1.1';
 export const RUNC_VERSION = '1.3.0';
 export const KUBERNETES_REVISION = '-1.1';
 export const CONTAINERD_PROGRAMS: readonly string[] = ['containerd', 'containerd-shim-runc-v2', 'ctr'];

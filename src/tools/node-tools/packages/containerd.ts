@@ -1,6 +1,6 @@
 /** containerd's commands that print its version and its configuration. */
 import type { Program } from '#host';
-import { CONTAINERD_VERSION } from './catalog.ts';
+import { CONTAINERD_VERSION } from '#releases';
 
 const CONFIG_FILE = '/etc/containerd/config.toml';
 

@@ -3,7 +3,8 @@
  * The stand-ins for other container runtimes load on first use.
  */
 import { lazyProgram, type Program } from '#host';
-import { CNI_PLUGINS, CONTAINERD_VERSION, RUNC_VERSION, UNSIMULATED } from './catalog.ts';
+import { CONTAINERD_VERSION } from '#releases';
+import { CNI_PLUGINS, RUNC_VERSION, UNSIMULATED } from './catalog.ts';
 
 const placeholder =
   (reason: string, version?: string): Program =>

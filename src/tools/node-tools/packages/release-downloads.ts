@@ -7,6 +7,7 @@ import type { Process } from '#host';
 import {
   CALICOCTL_VERSION,
   CILIUM_CLI_VERSION,
+  CONTAINERD_VERSION,
   HELM_RELEASE,
   installedRelease,
   nearestCniPlugins,
@@ -18,7 +19,7 @@ import {
 } from '#releases';
 import { archiveOf, baseName, loadGzip, type Outside, type Page } from '#shell';
 import { toHex } from '#stdlib';
-import { CNI_PLUGINS, CONTAINERD_PROGRAMS, CONTAINERD_VERSION, RUNC_VERSION } from './catalog.ts';
+import { CNI_PLUGINS, CONTAINERD_PROGRAMS, RUNC_VERSION } from './catalog.ts';
 import { debText, programFile, type PackageFile } from './contents.ts';
 import { HELM_INSTALLER } from './helm-installer.ts';
 import { CRI_DOCKER_SOCKET, CRI_DOCKER_UNIT, CRI_DOCKERD_VERSION, DOCKER_INSTALLER } from './other-runtimes.ts';

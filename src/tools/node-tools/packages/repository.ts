@@ -2,10 +2,10 @@
  * Simulates the apt repositories of Docker, CRI-O, Helm and Kubernetes, and their best-known mirrors. pkgs.k8s.io has one repository for
  * each minor version. The retired apt.kubernetes.io works too, so that older guides can continue.
  */
-import { ANY_RETIRED_VERSION, HELM_RELEASE, minorNumber, MINORS, releaseNamed } from '#releases';
+import { ANY_RETIRED_VERSION, CONTAINERD_VERSION, HELM_RELEASE, minorNumber, MINORS, releaseNamed } from '#releases';
 import type { Page } from '#shell';
 import { encodeBase64 } from '#stdlib';
-import { CONTAINERD_VERSION, KUBERNETES_REVISION } from './catalog.ts';
+import { KUBERNETES_REVISION } from './catalog.ts';
 import { OTHER_RUNTIMES } from './other-runtimes.ts';
 import { indexEntry, keyText, KUBERNETES_KEY, kubernetesIndex, type SigningKey } from './package-index.ts';
 

@@ -43,7 +43,7 @@ export interface ServerConfig {
   readonly isValid: boolean;
 }
 
-/** Reads sshd_config and its includes. As in sshd, the first value of a setting wins, except that lists of users are combined. */
+/** Reads sshd_config and its includes. As in sshd, the first value of a setting wins, except that ports and lists of users are combined. */
 export function readServerConfig(files: Files): ServerConfig {
   const config = { settings: new Map<string, string>(), messages: [] as string[], isValid: true };
   const read = (path: string): void => {
@@ -60,12 +60,18 @@ export function readServerConfig(files: Files): ServerConfig {
         expandPathname(resolvePath('/etc/ssh', value), files, '/')
           .filter((other) => other !== path)
           .forEach(read);
-      else if (name === 'allowusers' || name === 'denyusers') config.settings.set(name, `${config.settings.get(name) ?? ''} ${value}`);
+      else if (['allowusers', 'denyusers', 'port'].includes(name)) config.settings.set(name, `${config.settings.get(name) ?? ''} ${value}`);
       else if (!config.settings.has(name)) config.settings.set(name, VALID_VALUES.get(name)?.ignoreCase ? value.toLowerCase() : value);
     }
   };
   read(SSHD_CONFIG);
   return config;
+}
+
+/** The ports that sshd listens on. */
+export function portsOf({ settings }: ServerConfig): number[] {
+  const given = settings.get('port')?.trim().split(' ').map(Number);
+  return [...new Set(given ?? [SSH_PORT])];
 }
 
 /** Returns the base64 part of a line that holds a public key. */

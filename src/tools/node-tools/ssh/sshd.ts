@@ -8,6 +8,7 @@ import {
   createPipe,
   createPseudoTerminal,
   RpcError,
+  NetworkError,
   serveRpc,
   type ByteReader,
   type ByteWriter,
@@ -22,19 +23,9 @@ import {
 import { releaseOf } from '#releases';
 import { bytesOf } from '#stdlib';
 import { fileLines, type User } from '../system/accounts.ts';
-import { admit, readServerConfig, SSHD_CONFIG, type ServerConfig } from './access.ts';
+import { admit, portsOf, readServerConfig, SSHD_CONFIG, type ServerConfig } from './access.ts';
 import { createAgent, removeAgent } from './agent-socket.ts';
-import {
-  ALIVE,
-  HOST_CERTIFICATE,
-  HOST_KEY,
-  OPEN,
-  SSH_PORT,
-  USER_CA,
-  type FromClient,
-  type FromServer,
-  type OpenRequest,
-} from './protocol.ts';
+import { ALIVE, HOST_CERTIFICATE, HOST_KEY, OPEN, USER_CA, type FromClient, type FromServer, type OpenRequest } from './protocol.ts';
 import { uplinkToClient } from './uplink.ts';
 
 /**
@@ -202,20 +193,33 @@ export const sshd =
     for (const message of config.messages) await process.stderr.write(message);
     if (!config.isValid) return 255;
     if (process.argv.includes('-t')) return 0;
-    const port = Number(config.settings.get('port') ?? SSH_PORT);
     const identity = {
       chain: crypto.certificatesFromPem(files.readText(HOST_CERTIFICATE)),
       key: crypto.keyFromPem(files.readText(HOST_KEY)),
     };
     const clientCas = crypto.certificatesFromPem(files.readText(USER_CA));
-    await network.listen(port, { identity, clientCas, clientAuth: 'request', ignoresDates: true }, (connection) =>
-      serveRpc(connection, {
-        unary: { [ALIVE]: () => Promise.resolve({}) },
-        streaming: {
-          [OPEN]: (stream: RpcStream<OpenRequest | FromClient, FromServer>, call) => serveSession(process, config, shell, stream, call),
-        },
-      }),
-    );
-    await process.stderr.write(`Server listening on 0.0.0.0 port ${port}.\n`);
+    let isListening = false;
+    for (const port of portsOf(config)) {
+      try {
+        await network.listen(port, { identity, clientCas, clientAuth: 'request', ignoresDates: true }, (connection) =>
+          serveRpc(connection, {
+            unary: { [ALIVE]: () => Promise.resolve({}) },
+            streaming: {
+              [OPEN]: (stream: RpcStream<OpenRequest | FromClient, FromServer>, call) => serveSession(process, config, shell, stream, call),
+            },
+          }),
+        );
+      } catch (error) {
+        if (!(error instanceof NetworkError) || error.code !== 'EADDRINUSE') throw error;
+        await process.stderr.write(`error: Bind to port ${port} on 0.0.0.0 failed: Address already in use.\n`);
+        continue;
+      }
+      isListening = true;
+      await process.stderr.write(`Server listening on 0.0.0.0 port ${port}.\n`);
+    }
+    if (!isListening) {
+      await process.stderr.write('fatal: Cannot bind any address.\n');
+      return 255;
+    }
     return new Promise<number>(() => undefined);
   };

@@ -2,6 +2,7 @@
 import { formatReference, parseReference } from '#containerd/oci';
 import type { containerd, cri } from '#contracts';
 import { createRpcClient, forwardInput, readAll, readIfFile, RpcError, withFlags, type Process, type Program, type RpcClient } from '#host';
+import { CONTAINERD_VERSION } from '#releases';
 import { resolvePath } from '#shell';
 import { declareFlags, errorMessage, FlagError, formatTable, ignoreFailure, parseFlags, type FlagNames, type Flags } from '#stdlib';
 
@@ -143,7 +144,7 @@ export async function runInForeground(
 
 const QUIET: FlagNames = { bool: 'quiet,q' };
 const COMMANDS: readonly Command[] = [
-  { words: /^version$/, run: () => 'Client:\n  Version:  2.1.1\nServer:\n  Version:  2.1.1\n' },
+  { words: /^version$/, run: () => `Client:\n  Version:  ${CONTAINERD_VERSION}\nServer:\n  Version:  ${CONTAINERD_VERSION}\n` },
   {
     words: /^(ns|namespaces?)( ls| list)?$/,
     flags: QUIET,

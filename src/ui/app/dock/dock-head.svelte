@@ -5,7 +5,6 @@
   import { frameTexts } from '#texts/en/frame.ts';
   import { terminalTexts } from '#texts/en/terminal.ts';
   import { undoTexts } from '#texts/en/undo.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
   import Lazy from '../../components/lazy.svelte';
@@ -34,7 +33,7 @@
   const tabs = $derived(
     parameters.panels.flatMap((name): { name: string; title: string; go(): void }[] => {
       const panel = PANELS.find((each) => each.name === SIDE_PANELS[name]);
-      if (panel) return [{ name, title: inActiveLanguage(panel.title), go: () => router.open(panel.name) }];
+      if (panel) return [{ name, title: panel.title(), go: () => router.open(panel.name) }];
       if (name === 'terminal') return [{ name, title: frameTexts().views[name], go: () => router.showTerminal() }];
       return isView(name) ? [{ name, title: frameTexts().views[name], go: () => router.go(name) }] : [];
     }),
@@ -89,7 +88,7 @@
   {#if dock.isOpen && offersReplay(views)}<Lazy load={loadReplayOffer} Failure={NotLoaded} />{/if}
   <div class="dock-status flex-row"><DockStatus /></div>
   {#if dock.isOpen && !dock.isNarrow}
-    {@const isTall = dock.size === 'tall'}
+    {const isTall = $derived(dock.size === 'tall')}
     {#if learning.scenario}<Button aria-pressed={!learning.holdsDiagnoses} onclick={toggleDiagnoses}>{texts.diagnose}</Button>{/if}
     <Button variant="quiet" onclick={() => dock.resize(isTall ? 'normal' : 'tall')}>
       <Icon name={isTall ? 'ChevronDown' : 'ChevronUp'} />
@@ -98,15 +97,15 @@
   {/if}
   {#if dock.isOpen}
     <Menu label={texts.more} {items}>
-      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}
-          ><Icon name="Ellipsis" /></Button
-        >{/snippet}
+      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}>
+          <Icon name="Ellipsis" />
+        </Button>{/snippet}
     </Menu>
   {:else}
     <Button variant="quiet" aria-label={texts.close} title={texts.close} onclick={close}><Icon name="X" /></Button>
   {/if}
   <Button variant={dock.isNarrow && 'quiet'} onclick={() => dock.resize(dock.isOpen ? 'collapsed' : 'normal')}>
     <Icon name={dock.isOpen ? 'ChevronDown' : 'ChevronUp'} />
-    <span class:visually-hidden={dock.isNarrow}>{dock.isOpen ? texts.collapse : texts.expand}</span>
+    <span class={{ 'visually-hidden': dock.isNarrow }}>{dock.isOpen ? texts.collapse : texts.expand}</span>
   </Button>
 </header>

@@ -86,10 +86,7 @@
 <svelte:document onfocusin={checkDialog} onkeydowncapture={leaveByKey} />
 
 <div
-  class="course-dock flex-column"
-  class:narrow={dock.isNarrow}
-  class:collapsed={!dock.isOpen}
-  class:one-shell={terminals.tabs.length === 1}
+  class={['course-dock flex-column', { narrow: dock.isNarrow, collapsed: !dock.isOpen, 'one-shell': terminals.tabs.length === 1 }]}
   data-tab={tab}
   bind:this={element}
 >

@@ -3,9 +3,9 @@
   import { kubectlFault, type KubectlFault } from '#runner';
   import { ignoreFailure } from '#stdlib';
   import { dockTexts } from '#texts/en/dock.ts';
-  import { reasonOf } from '#texts/reason-of.ts';
   import Button from '../../components/button.svelte';
   import { getViews } from '../../state/context.ts';
+  import { runRepair } from '../../state/lab/run-repair.ts';
   import StatusLine from '../shell/status-line.svelte';
   import { dock } from './dock.svelte.ts';
 
@@ -49,7 +49,7 @@
 
   async function repair(): Promise<void> {
     isRepairing = true;
-    await lab.undo.run(() => texts.step, repairAll).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+    await runRepair(lab, () => texts.step, repairAll);
     isRepairing = false;
   }
 </script>

@@ -30,15 +30,17 @@
 
 <section class="flex-column" aria-label={texts.title}>
   <!-- Close any open panel on a click. A diagnosis in the headline links to a scene, and the panel would cover it. -->
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the clicks come from the controls inside) -->
   <div class="head flex-row" onclickcapture={() => router.adjust({ panel: undefined })}>
     {#if !dock.offersRepair}<ClusterHeadline />{/if}
     <Button variant="quiet" onclick={openMap}>{texts.openMap} <Icon name="ChevronRight" /></Button>
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the clicks come from its pods) -->
   <ul class="plain-list fill small-text" tabindex="0" onclickcapture={() => router.adjust({ stage: 'map' })}>
     {#each nodes as { name, labels } (name)}
-      {@const own = pods.get(name) ?? []}
-      {@const unready = own.find((pod) => podTone(pod) === 'bad') ?? own.find((pod) => podTone(pod) === 'waiting')}
+      {const own = $derived(pods.get(name) ?? [])}
+      {const unready = $derived(own.find((pod) => podTone(pod) === 'bad') ?? own.find((pod) => podTone(pod) === 'waiting'))}
       <li class="surface flex-row">
         <b>{name}</b>
         <div class="wrapping-row fill breakable">

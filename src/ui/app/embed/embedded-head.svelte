@@ -2,7 +2,6 @@
 <script lang="ts">
   import { frameTexts } from '#texts/en/frame.ts';
   import { timeTexts } from '#texts/en/time.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { getViews } from '../../state/context.ts';
   import { SIDE_PANELS, isView } from '../../state/named-panels.ts';
   import StatusLine from '../shell/status-line.svelte';
@@ -20,7 +19,7 @@
     parameters.panels.flatMap((name) => {
       const panel = PANELS.find((each) => each.name === SIDE_PANELS[name]);
       const open = router.panel && router.panel !== 'selected' ? router.panel : layout.isEditorInFront ? '' : router.stage;
-      if (panel) return [{ name, title: inActiveLanguage(panel.title), isOpen: open === panel.name, go: () => router.open(panel.name) }];
+      if (panel) return [{ name, title: panel.title(), isOpen: open === panel.name, go: () => router.open(panel.name) }];
       return isView(name) ? [{ name, title: frameTexts().views[name], isOpen: open === name, go: () => router.go(name) }] : [];
     }),
   );

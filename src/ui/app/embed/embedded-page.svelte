@@ -18,7 +18,7 @@
   import TerminalPanel from '../shell/terminal-panel.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
-  import TimeBar from '../../features/cluster/time/time-bar.svelte';
+  import Timeline from '../../features/cluster/time/timeline.svelte';
   import PageAvailability from '../../features/visitors/page-availability.svelte';
   import EmbeddedHead from './embedded-head.svelte';
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
@@ -50,8 +50,10 @@
       (parameters.task ?? parameters.lesson) === undefined &&
       (lab.spec ?? parameters.spec).controlPlanes !== 0,
   );
+  /** A cluster that couldn't start has a banner, which offers the repair. */
+  const hasTaskBar = $derived(offersTask && !isLearning && !parameters.readonly && lab.phase !== 'failed');
   const hasLesson = $derived(isLearning && panels.includes('lesson'));
-  /** Whether the time bar is shown. Lessons need it, because they ask the learner to step time and change its speed. */
+  /** Whether the timeline is shown. Lessons need it, because they ask the learner to step time and change its speed. */
   const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
   const isTerminalAlone = $derived(hasTerminal && !hasWork && !hasLesson);
   const px = $state({ workWidth: 0, top: 0, foot: 0 });
@@ -95,23 +97,27 @@
 </script>
 
 <div
-  class="embedded flex-column"
-  class:side-by-side={isSideBySide}
-  class:with-lesson={hasLesson}
-  class:tabbed={isTabbed}
+  class={[
+    'embedded flex-column',
+    {
+      'side-by-side': isSideBySide,
+      'with-lesson': hasLesson,
+      tabbed: isTabbed,
+      'large-terminal': hasStrip || !hasWork,
+      'panel-below': isPanelBelow,
+      'setting-up': learning.task?.phase === 'preparing',
+      'no-view': !hasView,
+      comparing: comparing.pair,
+      'terminal-alone': isTerminalAlone,
+      'terminal-shut': terminals.isHidden && !isTerminalAlone,
+    },
+  ]}
   data-tab={isTabbed ? layout.tabAmong(tabs) : undefined}
-  class:large-terminal={hasStrip || !hasWork}
-  class:panel-below={isPanelBelow}
-  class:setting-up={learning.task?.phase === 'preparing'}
-  class:no-view={!hasView}
-  class:comparing={comparing.pair}
-  class:terminal-alone={isTerminalAlone}
-  class:terminal-shut={terminals.isHidden && !isTerminalAlone}
   style:--terminal="{terminalPx}px"
   style:--work="{workPx}px"
 >
   <div bind:offsetHeight={px.top}>
-    <ErrorBoundary><EmbeddedHead hasPause={!hasTime || learning.hidesTimeBar} /><WorkStrip /><Notices /></ErrorBoundary>
+    <ErrorBoundary><EmbeddedHead hasPause={!hasTime || learning.hidesTimeline} /><WorkStrip /><Notices /></ErrorBoundary>
     {#if isTabbed && !startup.elsewhere}<PageTabs {tabs} {hasView} />{/if}
   </div>
   {#if startup.elsewhere}
@@ -148,11 +154,11 @@
         {/if}
       </div>
       <div class="embedded-foot" bind:offsetHeight={px.foot}>
-        <ErrorBoundary
-          >{#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<TimeBar
-            />{:else if hasView && router.stage === 'map'}<PageAvailability />{/if}</ErrorBoundary
-        >
-        {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
+        <ErrorBoundary>
+          {#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<Timeline
+            />{:else if hasView && router.stage === 'map'}<PageAvailability />{/if}
+        </ErrorBoundary>
+        {#if hasTaskBar}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
       </div>
       {#if hasTerminal}<ErrorBoundary><TerminalPanel isFullHeight={isTabbed || !hasWork} /></ErrorBoundary>{/if}
       {#if !hasTerminal && hasLesson && learning.lesson && !parameters.readonly}<Lazy load={loadHiddenShell} />{/if}

@@ -6,16 +6,11 @@ import { reasonOf } from '#texts/reason-of.ts';
 import type { Views } from '../../state/context.ts';
 import { THEMES } from '../../state/parameters.ts';
 import { dock } from '../dock/dock.svelte.ts';
+import { oneOf } from './one-of.ts';
 import { hostScenario } from './host-scenario.svelte.ts';
 import { hostWorkbench } from '../run-buttons/host-workbench.svelte.ts';
 import { progressOf } from './lesson-events.svelte.ts';
 import { pageCourse } from '../../state/page-course.ts';
-
-function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
-  const found = choices.find((choice) => choice === asked);
-  if (found === undefined) throw new Error(`"${asked.slice(0, 60)}" is not one of ${choices.join(', ')}`);
-  return found;
-}
 
 /** Creates the object that handles the host page's calls. Call it within an effect. */
 export function framedPage(views: Views, emit: Emit): FramedPage {

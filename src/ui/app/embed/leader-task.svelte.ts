@@ -7,8 +7,8 @@ import { storyTexts } from '#texts/en/story.ts';
 import { reasonOf } from '#texts/reason-of.ts';
 import { etcdLeader, memberMachines } from '#diagnoses';
 import type { LabView } from '../../state/lab/lab-view.svelte.ts';
-import { stepText } from '../../model/failover-story.ts';
-import { isRight, timeNextWrite, type Guess } from './next-write.ts';
+import { electedNoLaterThan, stepText } from '../../model/failover-story.ts';
+import { awaitNextWrite, isRight, shownMs, type Guess } from './next-write.ts';
 
 /** The current step, counted from 1, and its button. Without `act`, the button is disabled. */
 interface TaskStep {
@@ -48,7 +48,12 @@ export class LeaderTask {
   get statusText(): string {
     const { steps = [], phase } = this.#view.failover.story ?? {};
     const latest = steps.findLast(({ key }) => phase !== 'led' || key.startsWith('led/'));
-    return latest ? stepText({ messages: latest.messages.slice(-1) }) : '';
+    const message = latest?.messages.at(-1);
+    if (!message) return '';
+    // A later election came after the write.
+    const isFirstElection = latest === steps.find(({ key }) => key.startsWith('led/'));
+    const writtenAfterMs = (isFirstElection ? this.#tookMs : undefined) ?? Infinity;
+    return stepText({ messages: [electedNoLaterThan(message, writtenAfterMs)] });
   }
 
   /** Runs the step's action, and shows any error as a notice. */
@@ -78,6 +83,10 @@ export class LeaderTask {
     const { lab } = this.#view;
     if (!lab) return;
     this.#isMeasuring = true;
-    [, this.#tookMs] = await Promise.all([lab.machines.powerOff(machine), timeNextWrite(lab)]);
+    const pressedAtMs = lab.time.now;
+    const [, writtenAtMs] = await Promise.all([lab.machines.powerOff(machine), awaitNextWrite(lab)]);
+    // Count from the same moment as the story, whose time for the election is shown beside this one. An older story doesn't count.
+    const lostAtMs = Math.max(pressedAtMs, this.#view.failover.story?.lostAtMs ?? 0);
+    this.#tookMs = shownMs(writtenAtMs - lostAtMs);
   }
 }

@@ -5,13 +5,15 @@ import tries from './next-write.txt?raw';
 export const GUESSES = ['under', 'seconds', 'over'] as const;
 export type Guess = (typeof GUESSES)[number];
 
-/** Returns how many simulated milliseconds pass until a write to the API succeeds, or Infinity if none does within ten seconds. */
-export async function timeNextWrite(lab: Lab): Promise<number> {
+/** Returns the lab's time at which the next write to the API succeeds, or Infinity if none does within ten seconds. */
+export async function awaitNextWrite(lab: Lab): Promise<number> {
   const { stdout, stderr, exitCode } = await lab.run(tries, { session: 'next-write' });
   if (exitCode !== 0) throw new Error(stderr);
-  const [began = 0, stored = Infinity] = stdout.trim().split('\n').map(Number);
-  return Math.round((stored - began) * 10) * 100;
+  return stdout.trim() === '' ? Infinity : Number(stdout) * 1_000;
 }
+
+/** Rounds to the tenth of a second that the task shows, so that its verdict agrees with that number. */
+export const shownMs = (ms: number): number => Math.round(ms / 100) * 100;
 
 /** Whether the learner's guess matches the measured time. Between three and ten seconds, every guess is wrong. */
 export const isRight = (guess: Guess, tookMs: number): boolean =>

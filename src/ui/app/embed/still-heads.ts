@@ -4,7 +4,7 @@ import type { Language } from '#texts/languages.ts';
 
 /** A lesson's or task's title and cluster spec, which the placeholder shows before the lab starts. */
 export interface StillHead {
-  readonly title: Readonly<Record<Language, string>>;
+  readonly title: Readonly<Partial<Record<Language, string>>> & { readonly en: string };
   readonly shape: Partial<ClusterSpec>;
 }
 

@@ -4,7 +4,7 @@
   import { componentTexts } from '#texts/en/components.ts';
   import { embedTexts } from '#texts/en/embed.ts';
   import { frameTexts } from '#texts/en/frame.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
+  import { builtInLanguage } from '#texts/languages.ts';
   import { reasonOf } from '#texts/reason-of.ts';
   import { getViews } from '../../state/context.ts';
   import { needsOwnFile } from '../../state/offered.ts';
@@ -34,7 +34,7 @@
 
   async function readOwnFile(url: string): Promise<void> {
     const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
-    head = { title: { en: title, de: title }, shape: cluster };
+    head = { title: { en: title }, shape: cluster };
   }
 
   async function load(): Promise<void> {
@@ -67,7 +67,7 @@
 </script>
 
 <main class="flex-column" bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
-  <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
+  <h1 class={{ 'visually-hidden': !head }}>{head ? (head.title[builtInLanguage()] ?? head.title.en) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
   <StillPicture {shape} {isEtcd} />
   <Button variant="primary" isLarge onclick={start}>

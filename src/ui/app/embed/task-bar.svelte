@@ -20,10 +20,10 @@
 <section class="task" aria-label={texts.title} data-pane>
   <div class="line flex-row">
     <p class="says" {id} aria-live="polite"><Marked text={step.label} /></p>
-    <span class="soft"
-      >{#if step.number === 1}<span class="title">{texts.title} ·</span>{/if}
-      {texts.step(step.number, STEPS)}</span
-    >
+    <span class="soft">
+      {#if step.number === 1}<span class="title">{texts.title} ·</span>{/if}
+      {texts.step(step.number, STEPS)}
+    </span>
   </div>
   <div class="line flex-row">
     {#if step.number === 1}
@@ -33,15 +33,16 @@
           choices={GUESSES.map((id) => ({ id }))}
           chosen={task.guess}
           onChoose={(id) => (task.guess = GUESSES.find((guess) => guess === id))}
-          >{#snippet children({ id })}{texts.choices[id]}{/snippet}</ChoiceCards
         >
+          {#snippet children({ id })}{texts.choices[id]}{/snippet}
+        </ChoiceCards>
       </div>
     {:else}
       <p class="told fine-print" aria-live="polite">{task.statusText}</p>
     {/if}
-    <Button variant={step.act && lab.clock.status.rate > 0 && 'primary'} class="act" aria-disabled={!step.act} onclick={() => task.press()}
-      >{step.verb}</Button
-    >
+    <Button variant={step.act && lab.clock.status.rate > 0 && 'primary'} class="act" aria-disabled={!step.act} onclick={() => task.press()}>
+      {step.verb}
+    </Button>
   </div>
 </section>
 

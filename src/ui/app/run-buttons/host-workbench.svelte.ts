@@ -115,7 +115,7 @@ export function hostWorkbench(
   }
 
   function tick(): void {
-    if (lab.phase === 'starting' || lab.phase === 'booting' || lab.isRestoring || lab.undo.restoring) return;
+    if (lab.isStarting || lab.isRestoring || lab.undo.restoring) return;
     if (!lab.lab) runner.clear(new Error(lab.problem));
     else if (terminals.waitingLines.length === 0 && !isSettingUp?.()) queue.tick();
     noteQueued();

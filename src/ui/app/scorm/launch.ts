@@ -3,8 +3,8 @@
  * another computer, and learners who share a computer don't share progress.
  */
 import { frameNameFor } from '#embedding';
-import type { Language } from '#texts/languages.ts';
-import { scormTexts } from '#texts/scorm-texts.ts';
+import { inLanguage } from '#texts/bundled.ts';
+import { SCORM_TEXTS } from '#texts/en/scorm.ts';
 import type { ScormPackage } from '#course';
 import { createOverlay } from '#texts/overlay.ts';
 import type { LabFrame } from '../../state/device/platform-progress.ts';
@@ -13,10 +13,10 @@ import { beginSession, findApi } from './run-time.ts';
 
 /** Renders the page. Without a platform, the lab still opens and stores progress on the device. */
 export function launch(described: ScormPackage): void {
-  const preferred = navigator.languages.map((each) => each.split('-')[0] ?? '').find((each): each is Language => each in scormTexts);
+  const preferred = navigator.languages.map((each) => each.split('-')[0] ?? '').find((each) => each in SCORM_TEXTS);
   const language = described.language ?? preferred ?? 'en';
   document.documentElement.lang = language;
-  const texts = createOverlay(language, described.texts ?? {})(scormTexts[language as Language] ?? scormTexts.en, 'scorm');
+  const texts = createOverlay(language, described.texts ?? {})(inLanguage(SCORM_TEXTS, language), 'scorm');
   const line = Object.assign(document.createElement('p'), { role: 'status' });
   const frame: LabFrame = Object.assign(document.createElement('iframe'), { title: document.title });
   const showStatus: ShowStatus = (text, tone) => {

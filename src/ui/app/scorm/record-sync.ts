@@ -2,8 +2,7 @@
  * Synchronizes a learner's record with the SCORM platform, while other windows may be doing the same. Each change is reported at once,
  * because a page that is closing can't be sure to reach a server.
  */
-import type { Language } from '#texts/languages.ts';
-import type { scormTexts } from '#texts/scorm-texts.ts';
+import type { SCORM_TEXTS } from '#texts/en/scorm.ts';
 import type { ScormPackage } from '#course';
 import type { PlatformProgress } from '../../state/device/platform-progress.ts';
 import { stepCountsOf, unfinishedLessonOf, resumed, scoreAndProgressOf, storedIn, withChanges, withStored } from './learner-record.ts';
@@ -11,7 +10,7 @@ import type { Session } from './run-time.ts';
 import { recordIn, suspendDataOf } from './suspend-data.ts';
 
 /** Sets the status line above the lab. */
-export type ShowStatus = (text: (texts: (typeof scormTexts)[Language]) => string, tone?: 'problem') => void;
+export type ShowStatus = (text: (texts: typeof SCORM_TEXTS.en) => string, tone?: 'problem') => void;
 
 interface RecordSync {
   readonly progress: PlatformProgress;

@@ -42,9 +42,10 @@
   <fieldset class="flex-column">
     <legend class="fine-print">{title}</legend>
     {#each all as [one, name] (one)}
-      <label class="flex-row"
-        ><input type="radio" name="{id}-{title}" value={one} checked={chosen === one} onchange={() => choose(one)} /> {name}</label
-      >
+      <label class="flex-row">
+        <input type="radio" name="{id}-{title}" value={one} checked={chosen === one} onchange={() => choose(one)} />
+        {name}
+      </label>
     {/each}
   </fieldset>
 {/snippet}

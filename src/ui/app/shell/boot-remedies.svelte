@@ -4,6 +4,7 @@
   import { reasonOf } from '#texts/reason-of.ts';
   import Confirm from '../../components/confirm.svelte';
   import { getViews } from '../../state/context.ts';
+  import { runRepair } from '../../state/lab/run-repair.ts';
   import Button from '../../components/button.svelte';
 
   const { lab, router } = getViews();
@@ -15,12 +16,9 @@
   const off = $derived([...lab.machines.values()].filter(({ power, roles }) => power === 'off' && roles.some((role) => role !== 'worker')));
   const powerOnLabel = $derived(off.length === 1 ? texts.powerOn(off[0]!.name) : texts.powerOnSeveral(off.length));
 
-  const repair = (what: string, action: () => Promise<unknown> | undefined) =>
-    lab.undo.run(what, action).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
-
   function powerOn(): void {
     const names = off.map(({ name }) => name);
-    void repair(powerOnLabel, async () => {
+    void runRepair(lab, powerOnLabel, async () => {
       for (const name of names) await lab.lab?.machines.powerOn(name);
     });
   }
@@ -43,7 +41,7 @@
 {#if lab.boot.isRecoverable && off.length > 0}
   <Button onclick={powerOn}>{powerOnLabel}</Button>
 {:else if lab.faults.some(({ kind }) => kind === 'certificates')}
-  <Button onclick={() => repair(texts.renew, () => lab.lab?.machines.renewCertificates())}>{texts.renew}</Button>
+  <Button onclick={() => runRepair(lab, texts.renew, () => lab.lab?.machines.renewCertificates())}>{texts.renew}</Button>
 {:else}
   <Button aria-disabled={isResetting} onclick={() => (isConfirming = !isResetting)}>{texts.startAnew}</Button>
   {#if isConfirming}<Confirm question={texts.allDeleted} action={texts.deleteIt} onAnswer={answer} />{/if}

@@ -18,8 +18,8 @@
 </script>
 
 {#if terminals.busy}
-  {@const { line, stop, useSecondShell } = terminals.busy}
-  {@const name = line.length > LINE_LENGTH_MAX ? `${line.slice(0, LINE_LENGTH_MAX)}…` : line}
+  {const { line, stop, useSecondShell } = $derived(terminals.busy)}
+  {const name = $derived(line.length > LINE_LENGTH_MAX ? `${line.slice(0, LINE_LENGTH_MAX)}…` : line)}
   <div style:color="var(--ink)" data-next>
     <Notice isBanner tone="info">
       <p role="alert">{stop ? texts.running(name) : texts.fullScreen(name)}</p>

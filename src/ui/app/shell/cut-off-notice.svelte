@@ -53,9 +53,9 @@
     {#if commands.canGoBack}
       <Button disabled={isBusy || lab.phase === 'booting'} onclick={goBack}>{texts.act}…</Button>
     {/if}
-    <Button variant="quiet" disabled={isBusy} aria-label={frameTexts().notices.putAway(texts.lead)} onclick={() => commands.dismiss()}
-      ><Icon name="X" /></Button
-    >
+    <Button variant="quiet" disabled={isBusy} aria-label={frameTexts().notices.putAway(texts.lead)} onclick={() => commands.dismiss()}>
+      <Icon name="X" />
+    </Button>
     <ul>
       {#each cutOff.running as { line, login }, at (at)}{@render command(texts.running, line, login)}{/each}
       {#each cutOff.queued as line, at (at)}{@render command(texts.queued, line)}{/each}

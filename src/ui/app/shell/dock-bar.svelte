@@ -3,7 +3,6 @@
   import { workstationName } from '#spec';
   import { frameTexts } from '#texts/en/frame.ts';
   import { terminalTexts } from '#texts/en/terminal.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { getViews } from '../../state/context.ts';
   import { TERMINALS_MAX } from '../../state/terminals/terminals.svelte.ts';
   import PanelTitle from './panel-title.svelte';
@@ -42,9 +41,7 @@
   ]);
   const items = $derived([
     terminals.tabs.length < TERMINALS_MAX && { title: texts.add, onChoose: () => terminals.add() },
-    ...panels
-      .filter(({ name }) => IN_MENU.includes(name))
-      .map((panel) => ({ title: inActiveLanguage(panel.title), onChoose: () => choose(panel) })),
+    ...panels.filter(({ name }) => IN_MENU.includes(name)).map((panel) => ({ title: panel.title(), onChoose: () => choose(panel) })),
     { title: texts.transcript.title, isChecked: terminals.isTranscript, onChoose: () => terminals.toggleTranscript() },
     { title: texts.screenReader, isChecked: terminals.isScreenReaderMode, onChoose: () => terminals.toggleScreenReaderMode() },
     !isShut && !showsPanel && !isFullHeight && { title: texts.hide, onChoose: onToggle },
@@ -61,7 +58,7 @@
   }
 </script>
 
-<div class="bar small-text" class:light={showsPanel}>
+<div class={['bar small-text', { light: showsPanel }]}>
   <Tabs
     label={isDock ? frameTexts().panel.tabs : texts.shells}
     items={tabs}
@@ -83,13 +80,13 @@
       <Button variant="quiet" onclick={onToggle}><Icon name="ChevronUp" /> {parameters.embed ? texts.open : texts.show}</Button>
     {/if}
     <Menu label={texts.more} {items}>
-      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}
-          ><Icon name="Ellipsis" /></Button
-        >{/snippet}
+      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}>
+          <Icon name="Ellipsis" />
+        </Button>{/snippet}
     </Menu>
-    {#if showsPanel}<Button variant="quiet" aria-label={frameTexts().panel.close} onclick={() => router.deselect()}
-        ><Icon name="X" /></Button
-      >{/if}
+    {#if showsPanel}<Button variant="quiet" aria-label={frameTexts().panel.close} onclick={() => router.deselect()}>
+        <Icon name="X" />
+      </Button>{/if}
   </div>
 </div>
 

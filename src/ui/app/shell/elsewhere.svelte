@@ -17,14 +17,14 @@
   const task = new Task();
 </script>
 
-<main id="main" class="elsewhere flex-column" class:reading={router.guide} data-pane>
+<main id="main" class={['elsewhere flex-column', { reading: router.guide }]} data-pane>
   {#if router.guide}<Lazy load={loadGuide} />{:else}
     <h1>{notice.title}</h1>
     <p role="status">{notice.why(parameters.cluster)}</p>
     <p>{notice.means}</p>
-    <Button variant="primary" disabled={task.isBusy} onclick={() => task.run(() => elsewhere.takeOver())}
-      >{task.isBusy ? texts.underWay : notice.act}</Button
-    >
+    <Button variant="primary" disabled={task.isBusy} onclick={() => task.run(() => elsewhere.takeOver())}>
+      {task.isBusy ? texts.underWay : notice.act}
+    </Button>
     <p class="soft"><Marked text={texts.two} /></p>
     {#if task.error}<Notice tone="error">{texts.failed(task.errorText)}</Notice>{/if}
   {/if}

@@ -37,7 +37,6 @@
   }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a separator that moves takes the focus) -->
 <div
   class="grip"
   role="separator"

@@ -27,7 +27,7 @@
 
 {#snippet start()}
   <!-- A screen has one primary button. Start isn't primary while Resume is shown, or after a failover. -->
-  {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
+  {const isNext = $derived(lab.clock.status.rate > 0 && !lab.failover.story)}
   <Button variant={isNext && 'primary'} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}>{texts.start}</Button>
 {/snippet}
 

@@ -48,9 +48,9 @@
   </div>
   {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
-    <Notice isBanner tone="error"
-      ><p><FailureText text={texts.notReady(lab.problem)} retry={learning.session ? undefined : reloadIfPossible} /></p></Notice
-    >
+    <Notice isBanner tone="error">
+      <p><FailureText text={texts.notReady(lab.problem)} retry={learning.session ? undefined : reloadIfPossible} /></p>
+    </Notice>
   {:else if lab.phase === 'failed' && !isFailureExplained}
     <Notice isBanner tone="error">
       <p><Marked text={texts.notReady(lab.problem)} /></p>
@@ -60,7 +60,7 @@
     </Notice>
   {/if}
   {#if storage.refusal !== undefined && !isStorageKnown && !isWaiting && notices.length === 0}
-    {@const text = labTexts().storesNothing}
+    {const text = $derived(labTexts().storesNothing)}
     <Notice isBanner tone="info" role="status">
       <p title={storage.refusal}>{text}</p>
       <Button variant="quiet" aria-label={texts.putAway(text)} onclick={() => (isStorageKnown = true)}><Icon name="X" /></Button>
@@ -73,9 +73,9 @@
         <Button variant="link" onclick={() => (listedUpTo = notice.id)}>{texts.more(notices.length - 1)}</Button>
       {/if}
       {#if notice.action}<Button onclick={notice.action.run}>{notice.action.label()}</Button>{/if}
-      <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}
-        ><Icon name="X" /></Button
-      >
+      <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}>
+        <Icon name="X" />
+      </Button>
     </Notice>
   {/each}
 </div>

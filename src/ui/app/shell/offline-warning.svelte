@@ -11,7 +11,7 @@
 </script>
 
 {#if copy?.phase === 'failed'}
-  {@const label = `${offlineTexts().labels.failed} · ${componentTexts().retry}`}
+  {const label = $derived(`${offlineTexts().labels.failed} · ${componentTexts().retry}`)}
   <Button variant="quiet" data-offline="failed" aria-label={label} title={label} onclick={() => copy.retry()}>
     <span><Icon name="CloudAlert" /></span>
   </Button>

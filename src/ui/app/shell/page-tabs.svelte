@@ -1,7 +1,6 @@
 <!-- A compact page's tabs: the lesson or task, the view, and the terminal. In the lab, the map and the dashboard each have a tab. -->
 <script lang="ts">
   import { frameTexts } from '#texts/en/frame.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { getViews } from '../../state/context.ts';
   import type { PageTab } from '../../state/layout.svelte.ts';
   import { isView } from '../../state/named-panels.ts';
@@ -27,12 +26,14 @@
     }),
   );
 
+  const isOther = (tab: PageTab | 'map' | 'dashboard'): tab is 'map' | 'dashboard' => tab === 'map' || tab === 'dashboard';
+
   function titleOf(tab: PageTab): string {
     if (tab === 'terminal') return texts.terminal;
     if (tab === 'lesson' && !learning.session) return texts.guide;
     if (tab === 'lesson') return learning.task ? texts.task : texts.lesson;
     const panel = PANELS.find(({ name }) => name === router.panel);
-    if (panel && !hasView) return inActiveLanguage(panel.title);
+    if (panel && !hasView) return panel.title();
     if (layout.isEditorInFront || router.stage === 'task') return texts.editor;
     return texts[router.stage];
   }
@@ -49,14 +50,15 @@
   <nav class="tabs" aria-label={texts.tabs} data-pane>
     <!-- The two views' tabs keep their buttons when they swap roles, so that the focus stays. -->
     {#each shown as tab, at (at)}
-      {@const isOther = tab === 'map' || tab === 'dashboard'}
       <button
         type="button"
         data-page-tab={tab}
         aria-current={tab === current ? 'page' : undefined}
-        onclick={() => (isOther ? router.go(tab) : router.showTab(tab))}
-        {@attach tab === current && rescueFocus}>{isOther ? texts[tab] : titleOf(tab)}</button
+        onclick={() => (isOther(tab) ? router.go(tab) : router.showTab(tab))}
+        {@attach tab === current && rescueFocus}
       >
+        {isOther(tab) ? texts[tab] : titleOf(tab)}
+      </button>
     {/each}
   </nav>
 {/if}

@@ -1,6 +1,5 @@
 <!-- The text of a panel's tab. The Faults tab also shows the number of faults. -->
 <script lang="ts">
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { faultsOf } from '#diagnoses';
   import { getViews, type PanelEntry } from '../../state/context.ts';
   import { groupFaults } from '../../model/fault-groups.ts';
@@ -12,8 +11,8 @@
   const isCounted = $derived(faults > 0 && !mustHideFault(learning));
 </script>
 
-<span data-panel={panel.name}>{inActiveLanguage(panel.title)}</span>
-{#if panel.name === 'faults'}<b class:has-faults={isCounted}>{isCounted ? faults : ''}</b>{/if}
+<span data-panel={panel.name}>{panel.title()}</span>
+{#if panel.name === 'faults'}<b class={{ 'has-faults': isCounted }}>{isCounted ? faults : ''}</b>{/if}
 
 <style>
   /* The number's space is always reserved, so that the other tabs don't move when a fault starts. */

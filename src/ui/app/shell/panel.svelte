@@ -48,12 +48,12 @@
 
 <svelte:document onkeydown={closeOnEscape} />
 
-<aside class="flex-column" aria-label={words.label} class:docked={isDocked} data-pane>
+<aside class={['flex-column', { docked: isDocked }]} aria-label={words.label} data-pane>
   {#if !isDocked}
     <div class="tabs small-text">
-      <Tabs label={words.tabs} items={tabs} chosen={shown} onChoose={({ name }) => router.open(name)}
-        >{#snippet children(panel)}<PanelTitle {panel} />{/snippet}</Tabs
-      >
+      <Tabs label={words.tabs} items={tabs} chosen={shown} onChoose={({ name }) => router.open(name)}>
+        {#snippet children(panel)}<PanelTitle {panel} />{/snippet}
+      </Tabs>
       <Button variant="quiet" aria-label={words.close} onclick={() => close(() => router.open(undefined))}><Icon name="X" /></Button>
     </div>
   {/if}

@@ -76,9 +76,10 @@
       {#each losses(spec) as loss (loss.of)}
         <li>
           <b>{loss.of}</b> ·
-          <span class:no={!loss.isSurvived}
-            ><Icon name={loss.isSurvived ? 'Check' : 'X'} /> {loss.isSurvived ? words.cluster.goesOn : words.cluster.stops}</span
-          >
+          <span class={{ no: !loss.isSurvived }}>
+            <Icon name={loss.isSurvived ? 'Check' : 'X'} />
+            {loss.isSurvived ? words.cluster.goesOn : words.cluster.stops}
+          </span>
           <span class="effect soft">{loss.effect}</span>
         </li>
       {/each}

@@ -55,7 +55,7 @@
   });
 </script>
 
-{#snippet overall()}<span class="light {status.light}" aria-hidden="true"></span><b class:truncated={isShort}>{label}</b>{/snippet}
+{#snippet overall()}<span class="light {status.light}" aria-hidden="true"></span><b class={{ truncated: isShort }}>{label}</b>{/snippet}
 
 {#snippet line(opener?: HTMLButtonAttributes)}
   <p class="status truncated soft" role="status" aria-live={isNews ? 'polite' : 'off'}>

@@ -1,7 +1,6 @@
 /** Names the current screen for the browser's tab and history, with the most specific part first. */
 import { frameTexts } from '#texts/en/frame.ts';
 import { mapTexts } from '#texts/en/map.ts';
-import { inActiveLanguage } from '#texts/languages.ts';
 import type { Views } from '../../state/context.ts';
 import { showsNoCluster, type Router } from '../../state/router/router.svelte.ts';
 import { pageCourse } from '../../state/page-course.ts';
@@ -19,10 +18,7 @@ export function tabTitle({ router, learning, panels, parameters }: Views): strin
   const { views } = frameTexts();
   const open = showsNoCluster(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
   const panel = panels.find(({ name }) => name === router.panel);
-  const screen =
-    router.front && router.front !== 'view'
-      ? [views[router.front]]
-      : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
+  const screen = router.front && router.front !== 'view' ? [views[router.front]] : [panel?.title(), pageName(router), views[router.stage]];
   const assigned = parameters.assignment?.title;
   return [learning.isExam ? views.exam : open, ...screen, assigned, pageCourse()?.title ?? 'Tabernetes'].filter(Boolean).join(' · ');
 }

@@ -46,8 +46,7 @@
 </script>
 
 <section
-  class="terminal flex-column"
-  class:one-line={isDock && isShut && !showsPanel}
+  class={['terminal flex-column', { 'one-line': isDock && isShut && !showsPanel }]}
   aria-label={texts.title}
   data-pane
   bind:this={panel}

@@ -24,6 +24,8 @@
   const views = getViews();
   const { router, layout, learning, parameters, startup } = views;
   const title = pageCourse()?.title;
+  /** A frame is inside its page already, and a SCORM package that is made from this lab has no pages. */
+  const linksToPages = pageCourse()?.hasPages === true && parent === window;
   const texts = $derived(frameTexts().head);
   /** What stays in sight beside the short status. The cluster's name comes last, because the line is truncated at the end. */
   const about = $derived(
@@ -36,9 +38,14 @@
   );
 </script>
 
-<header class="flex-row" class:compact={layout.isCompact} data-pane>
+<header class={['flex-row', { compact: layout.isCompact }]} data-pane>
   <a class="control skip" href="#main" onclick={enterMain}>{texts.skip}</a>
-  {#if title}<div class="brand course truncated" {title}>{title}</div>{:else}<div class="brand">Taber<span>netes</span></div>{/if}
+  {#if linksToPages}
+    {const label = $derived(layout.isCompact || !title ? texts.backToCourse : `${texts.backToCourse}: ${title}`)}
+    <a class="back flex-row" href="../" aria-label={label} title={label}>
+      <Icon name="ArrowLeft" /><span class="truncated">{(!layout.isCompact && title) || texts.course}</span>
+    </a>
+  {:else if title}<div class="brand course truncated" {title}>{title}</div>{:else}<div class="brand">Taber<span>netes</span></div>{/if}
   <ViewLinks {hasViews} />
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <div class="cluster-state flex-row">
@@ -58,8 +65,9 @@
         title={texts.settings}
         disabled={startup.elsewhere !== undefined}
         onclick={() => router.open('cluster')}
-        >{#if layout.hasRoomForPanel}{texts.settings}{:else}<Icon name="SlidersHorizontal" />{/if}</Button
       >
+        {#if layout.hasRoomForPanel}{texts.settings}{:else}<Icon name="SlidersHorizontal" />{/if}
+      </Button>
     {/if}
     <AppearanceMenu />
   {/if}
@@ -92,6 +100,30 @@
   }
   .brand span {
     color: var(--accent);
+  }
+  .back {
+    flex: none;
+    align-self: stretch;
+    gap: var(--s1);
+    max-width: 16cqw;
+    padding-inline: var(--s1);
+    color: var(--accent);
+    font-weight: 600;
+    text-decoration: none;
+  }
+  .back:hover {
+    text-decoration: underline;
+  }
+  .back :global(svg) {
+    flex: none;
+  }
+  .compact .back {
+    flex-direction: column;
+    gap: 0;
+    justify-content: center;
+    min-width: 44px;
+    font-size: var(--text-compact);
+    line-height: 1.1;
   }
   .course {
     flex: none;

@@ -58,9 +58,9 @@
 {:else if places.length > 0}
   <nav class="views flex-row" aria-label={texts.label}>
     {#each places as place (place)}
-      <button type="button" aria-current={place === router.place ? 'page' : undefined} onclick={() => choose(place)}
-        >{titleOf(place)}</button
-      >
+      <button type="button" aria-current={place === router.place ? 'page' : undefined} onclick={() => choose(place)}>
+        {titleOf(place)}
+      </button>
     {/each}
   </nav>
 {/if}

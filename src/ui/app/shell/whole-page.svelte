@@ -16,7 +16,7 @@
   import TerminalPanel from './terminal-panel.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
-  import TimeBar from '../../features/cluster/time/time-bar.svelte';
+  import Timeline from '../../features/cluster/time/timeline.svelte';
   import TopBar from './top-bar.svelte';
   import ViewSwitch from '../../features/cluster/scenes/view-switch.svelte';
   import { playsOnMap } from '../../state/router/route.ts';
@@ -69,27 +69,31 @@
 
 <svelte:window onkeydown={(event) => takesTyping && typeIntoTerminal(event, views)} />
 <div
-  class="page"
-  class:whole={router.stage !== 'map' || layout.isEditorInFront}
-  class:on-path={isOnPath}
-  class:tabbed={layout.isCompact}
+  class={[
+    'page',
+    {
+      whole: router.stage !== 'map' || layout.isEditorInFront,
+      'on-path': isOnPath,
+      tabbed: layout.isCompact,
+      pictured: layout.hasPictureInStep && hasLab && layout.tabAmong(tabs) === 'lesson' && !layout.isEditorInFront,
+      'large-terminal': hasStrip || (!hasView && hasTerminal),
+      'in-lesson': isLearning && learning.lesson,
+      'reads-below-editor': layout.isEditorInFront && layout.isReadingStep,
+      folded: isFolded,
+      'in-exam': learning.isExam,
+      learning: isLearning,
+      'setting-up': learning.task?.phase === 'preparing',
+      docked: isDocked,
+      'no-view': !hasView,
+      'no-terminal': !hasTerminal,
+      'panel-open': router.panel && !learning.isExam,
+      explains: router.panel === 'selected',
+      overview: router.panel === 'selected' && !router.selection,
+      replaying: playsOnMap(router.replay),
+      'terminal-shown': layout.isTerminalShown || !hasStage,
+    },
+  ]}
   data-tab={layout.isCompact ? layout.tabAmong(tabs) : undefined}
-  class:pictured={layout.hasPictureInStep && hasLab && layout.tabAmong(tabs) === 'lesson' && !layout.isEditorInFront}
-  class:large-terminal={hasStrip || (!hasView && hasTerminal)}
-  class:in-lesson={isLearning && learning.lesson}
-  class:reads-below-editor={layout.isEditorInFront && layout.isReadingStep}
-  class:folded={isFolded}
-  class:in-exam={learning.isExam}
-  class:learning={isLearning}
-  class:setting-up={learning.task?.phase === 'preparing'}
-  class:docked={isDocked}
-  class:no-view={!hasView}
-  class:no-terminal={!hasTerminal}
-  class:panel-open={router.panel && !learning.isExam}
-  class:explains={router.panel === 'selected'}
-  class:overview={router.panel === 'selected' && !router.selection}
-  class:replaying={playsOnMap(router.replay)}
-  class:terminal-shown={layout.isTerminalShown || !hasStage}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
   <ErrorBoundary class="failed-head"><ThenOrNow><TopBar hasViews={hasStage && !isElsewhere} /></ThenOrNow></ErrorBoundary>
@@ -103,7 +107,7 @@
             load={loadLesson}
             failedClass="lesson-pane"
           />{/key}{:else if hasGuide}<Lazy load={loadGuide} failedClass="lesson-pane" />{/if}
-      <div class="stage" class:banded={hasBand} class:on-map={hasBand && isOnMap} class:looking-back={isLookingBack}>
+      <div class={['stage', { banded: hasBand, 'on-map': hasBand && isOnMap, 'looking-back': isLookingBack }]}>
         <ErrorBoundary><Notices isWaiting={isLookingBack} /></ErrorBoundary>
         {#if hasBand && (isOnMap || !layout.isCompact)}<ViewSwitch hasViews />{/if}
         {#if hasStrip}
@@ -118,12 +122,12 @@
         {/if}
         {#if views.spotlight.needsLine && hasLab && !hasStrip}<Lazy load={loadSpotLine} />{/if}
       </div>
-      <ErrorBoundary class="time"
-        >{#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<TimeBar />{/if}</ErrorBoundary
-      >
-      {#if hasTerminal}<ErrorBoundary class="terminal"
-          ><TerminalPanel isDock={hasDock} hasPanel={isDocked} isFullHeight={isTerminalFull} /></ErrorBoundary
-        >{/if}
+      <ErrorBoundary class="time">
+        {#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<Timeline />{/if}
+      </ErrorBoundary>
+      {#if hasTerminal}<ErrorBoundary class="terminal">
+          <TerminalPanel isDock={hasDock} hasPanel={isDocked} isFullHeight={isTerminalFull} />
+        </ErrorBoundary>{/if}
       {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
   {/if}

@@ -67,9 +67,9 @@
 
 {#if problem}<Notice isBanner tone="error"><p>{texts.notSaved(problem)}</p></Notice>{/if}
 {#if (status === 'elsewhere' || status === 'moved') && !learning.isExam}
-  {@const title = texts.copy[status](learning.attempt?.head.title ?? '')}
-  {@const { open, moved, underWay } = frameTexts().elsewhere}
-  {@const label = (status === 'moved' ? moved : open).act}
+  {const title = $derived(texts.copy[status](learning.attempt?.head.title ?? ''))}
+  {const { open, moved, underWay } = $derived(frameTexts().elsewhere)}
+  {const label = $derived((status === 'moved' ? moved : open).act)}
   {#if answered !== learning.attempt && !parameters.embed}
     <QuestionDialog question={{ title, lines: [texts.copy.means, texts.copy.takeOverMeans], answers: [{ id: 'take', label }] }} {onClose} />
   {:else}
@@ -80,15 +80,15 @@
   {/if}
 {/if}
 {#if unstored.length > 0 && storage.refusal === undefined}
-  <Notice isBanner
-    ><p role="alert">{texts.recovered.noRoom(namesOf(unstored))}</p>
-    <RecoveredButton /></Notice
-  >
+  <Notice isBanner>
+    <p role="alert">{texts.recovered.noRoom(namesOf(unstored))}</p>
+    <RecoveredButton />
+  </Notice>
 {:else if drafts.length > 0}
   {@render dismissible(texts.recovered.hasDrafts(namesOf(drafts)), () => recovered.acknowledge(drafts))}
 {/if}
 {#if learning.attempt?.subject.neededVersion}
-  {@const needed = learning.attempt.subject.neededVersion}
+  {const needed = $derived(learning.attempt.subject.neededVersion)}
   <Notice isBanner>
     <p role="alert">{texts.needsVersion(needed, learning.attempt.subject.lab.spec.kubernetesVersion)}</p>
     {#if !learning.isExam}<Button onclick={() => reopenWith(needed)}>{texts.useVersion(needed)}</Button>{/if}

@@ -11,7 +11,7 @@
 </script>
 
 {#each [false, true] as isReference (isReference)}
-  {@const guides = offered.filter((guide) => guide.isReference === isReference)}
+  {const guides = $derived(offered.filter((guide) => guide.isReference === isReference))}
   {#if guides.length > 0}
     {#if isReference}<p class="soft">{helpTexts().guides.reference}</p>{/if}
     <ul class="guide-list plain-list" lang="en">

@@ -36,19 +36,24 @@
 </script>
 
 {#if record}
-  {@const shown = windowOf(record, view.nowMs)}
-  {@const marks = namedMarks(record.marks, lossesMs, shown)}
-  {@const labels = placeLabels(marks, shown, widthPx)}
+  {const shown = $derived(windowOf(record, view.nowMs))}
+  {const marks = $derived(namedMarks(record.marks, lossesMs, shown))}
+  {const labels = $derived(placeLabels(marks, shown, widthPx))}
   <section class="availability small-text" aria-label={name ? `${texts.label}: ${name}` : texts.label}>
-    <div class="lanes" class:no-stop={!canStop}>
-      <p class="window soft" class:covered={labels.some(({ leftPx }) => leftPx < WINDOW_TEXT_PX)}>
+    <div class={['lanes', { 'no-stop': !canStop }]}>
+      <p class={['window soft', { covered: labels.some(({ leftPx }) => leftPx < WINDOW_TEXT_PX) }]}>
         {texts.window((shown.toMs - shown.fromMs) / MINUTE_MS)}
       </p>
       <div class="marks" aria-hidden="true" bind:clientWidth={widthPx}>
         {#each labels as label, at (at)}
-          <span class:before={label.isBefore} style:left="{label.leftPx}px" style:width="{label.widthPx}px" title={label.texts.join('\n')}
-            ><span class="truncated">{label.texts[0]}</span>{#if label.texts.length > 1}<b>+{label.texts.length - 1}</b>{/if}</span
+          <span
+            class={{ before: label.isBefore }}
+            style:left="{label.leftPx}px"
+            style:width="{label.widthPx}px"
+            title={label.texts.join('\n')}
           >
+            <span class="truncated">{label.texts[0]}</span>{#if label.texts.length > 1}<b>+{label.texts.length - 1}</b>{/if}
+          </span>
         {/each}
       </div>
       <div class="stop">

@@ -16,8 +16,10 @@
     marks: readonly NamedMark[];
     widthPx: number;
     hidesCause: boolean;
+    /** Whether every attempt is bound to fail now. */
+    mustFail?: boolean;
   }
-  const { kind, title, detail, periods, shown, marks, widthPx, hidesCause }: Props = $props();
+  const { kind, title, detail, periods, shown, marks, widthPx, hidesCause, mustFail = false }: Props = $props();
   const LOOKS = {
     waiting: { icon: 'CircleDashed', color: 'ink-soft' },
     unmeasured: { icon: 'CircleDashed', color: 'ink-soft' },
@@ -31,25 +33,25 @@
   /** Screen readers get only the latest periods. */
   const SPOKEN_MAX = 8;
   const segments = $derived(periods ? segmentsOf(periods, shown, { kind, widthPx, hidesCause }) : []);
-  const verdict = $derived(verdictOf(periods ?? [], shown));
+  const verdict = $derived(verdictOf(periods ?? [], shown, mustFail));
   const hint = $derived(verdict.isAtLeast || verdict.kind === 'okSinceGap' ? visitorTexts().strip.onlyMeasured : undefined);
   const spoken = $derived(segments.slice(-SPOKEN_MAX).map(({ description }) => description));
 </script>
 
-<p class="name truncated" class:soft={!periods} title={detail}>
-  <Icon name={kind === 'visits' ? 'Users' : 'Pencil'} /> <b class:idle={!periods}>{title}</b> <span class="soft">{detail}</span>
+<p class={['name truncated', { soft: !periods }]} title={detail}>
+  <Icon name={kind === 'visits' ? 'Users' : 'Pencil'} /> <b class={{ idle: !periods }}>{title}</b> <span class="soft">{detail}</span>
 </p>
 <div class="track" role="img" aria-label={spoken.join(' ') || verdictText(verdict)}>
   {#each segments as { state: health, start, length, label, description }, at (at)}
-    <span class="period {health}" style:right="{(1 - start - length) * 100}%" style:width="{length * 100}%" title={description}
-      >{#if label}<span>{label}</span>{/if}</span
-    >
+    <span class="period {health}" style:right="{(1 - start - length) * 100}%" style:width="{length * 100}%" title={description}>
+      {#if label}<span>{label}</span>{/if}
+    </span>
   {/each}
   {#each marks as { wallMs }, at (at)}<i style:left="{((wallMs - shown.fromMs) / (shown.toMs - shown.fromMs)) * 100}%"></i>{/each}
 </div>
-<b class="verdict" data-lane={kind} title={hint} style:color="var(--{LOOKS[verdict.kind].color})"
-  >{#if periods}<Icon name={LOOKS[verdict.kind].icon} /> {verdictText(verdict)}{/if}</b
->
+<b class="verdict" data-lane={kind} title={hint} style:color="var(--{LOOKS[verdict.kind].color})">
+  {#if periods}<Icon name={LOOKS[verdict.kind].icon} /> {verdictText(verdict)}{/if}
+</b>
 
 <style>
   .idle {

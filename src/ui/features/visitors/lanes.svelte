@@ -14,8 +14,9 @@
     widthPx: number;
     /** Whether to leave out the errors, because the learner is meant to find the cause. */
     hidesCause: boolean;
+    hasLostQuorum?: boolean;
   }
-  const { record, ...common }: Props = $props();
+  const { record, hasLostQuorum = false, ...common }: Props = $props();
   const texts = $derived(visitorTexts().strip);
   const spoken = $derived(common.marks.map(({ wallMs, text }) => texts.ago(durationText(common.shown.toMs - wallMs), text)));
 
@@ -27,7 +28,7 @@
   {#each record.visits as { target, periods }, at (at)}
     <Lane kind="visits" title={texts.visitors} detail={detailOf(target)} {periods} {...common} />
   {/each}
-  <Lane kind="changes" title={texts.changes} detail={texts.writes} periods={record.changes} {...common} />
+  <Lane kind="changes" title={texts.changes} detail={texts.writes} periods={record.changes} mustFail={hasLostQuorum} {...common} />
   <p class="visually-hidden">{spoken.join(' ')}</p>
 {:else}
   <Lane kind="visits" title={texts.visitors} detail="" periods={undefined} {...common} />

@@ -15,9 +15,9 @@
   }
 </script>
 
-<button type="button" tabindex="-1" data-does="deploy-shop" aria-disabled={visitors.isShopStarting} onclick={deploy}
-  ><span class="truncated"><Icon name="Users" /> {visitors.isShopStarting ? texts.waiting : texts[offer]}</span></button
->
+<button type="button" tabindex="-1" data-does="deploy-shop" aria-disabled={visitors.isShopStarting} onclick={deploy}>
+  <span class="truncated"><Icon name="Users" /> {visitors.isShopStarting ? texts.waiting : texts[offer]}</span>
+</button>
 
 <style>
   button {

@@ -45,9 +45,9 @@
   <p class="visitors-box">{@render content()}</p>
 {:else}
   <Menu label={texts.choose} heading={texts.choose} {items}>
-    {#snippet trigger(props)}<button type="button" tabindex="-1" class="visitors-box" data-does="choose-targets" {...props}
-        >{@render content()}<Icon name="ChevronDown" /></button
-      >{/snippet}
+    {#snippet trigger(props)}<button type="button" tabindex="-1" class="visitors-box" data-does="choose-targets" {...props}>
+        {@render content()}<Icon name="ChevronDown" />
+      </button>{/snippet}
   </Menu>
 {/if}
 

@@ -23,9 +23,10 @@
 </script>
 
 {#if !parameters.readonly && !lab.isPast && parameters.panels.includes('map')}
-  <Button tabindex={isInScene ? -1 : undefined} aria-disabled={isBusy} onclick={toggle}
-    ><Icon name="Users" /> {isOn ? texts.stop : texts.send}</Button
-  >
+  <Button tabindex={isInScene ? -1 : undefined} aria-disabled={isBusy} onclick={toggle}>
+    <Icon name="Users" />
+    {isOn ? texts.stop : texts.send}
+  </Button>
   {#if isOn && !isInScene}<a class="link" href="#map">{texts.seeMap}</a>{/if}
 {/if}
 

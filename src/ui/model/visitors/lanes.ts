@@ -1,4 +1,5 @@
 /** Turns the visitors' record into the lanes of the availability strip: its window, each lane's segments and its verdict. Pure. */
+import { CHANCE_SUCCESS_MS } from '#facts';
 import type { AvailabilityPeriod, AvailabilityRecord } from '#lab';
 import { visitorTexts } from '#texts/en/visitors.ts';
 import { failureText } from './targets.ts';
@@ -28,7 +29,7 @@ export interface Verdict {
   readonly kind: 'waiting' | 'unmeasured' | 'ok' | 'okSinceGap' | 'partial' | 'down' | 'back' | 'wasPartial';
   /** It counts only time that was measured. */
   readonly durationMs: number;
-  /** Whether the trouble borders on unmeasured time, so that it may have lasted longer. */
+  /** Whether the trouble may be longer, because it borders on unmeasured time. */
   readonly isAtLeast?: boolean;
 }
 
@@ -71,10 +72,14 @@ const lengthOf = (periods: readonly AvailabilityPeriod[]): Omit<Verdict, 'kind'>
   isAtLeast: periods.some(({ isAfterGap, isBeforeGap }) => isAfterGap || isBeforeGap),
 });
 
-/** Judges a lane by its present state or, if that's fine, by its latest trouble in the window. */
-export function verdictOf(all: readonly AvailabilityPeriod[], { fromMs, toMs }: TimeWindow): Verdict {
+/**
+ * Judges a lane by its present state or, if that's fine, by its latest trouble in the window. An attempt takes seconds to time out, so
+ * while every attempt is bound to fail (`mustFail`), a better result is out of date.
+ */
+export function verdictOf(all: readonly AvailabilityPeriod[], { fromMs, toMs }: TimeWindow, mustFail = false): Verdict {
   const current = currentPeriod(all, toMs);
   if (!current) return { kind: all.length === 0 ? 'waiting' : 'unmeasured', durationMs: 0 };
+  if (mustFail && current.state !== 'failing') return { kind: 'waiting', durationMs: 0 };
   if (current.state !== 'ok') {
     const start = all.findLastIndex(({ state }) => state !== current.state) + 1;
     return { kind: current.state === 'failing' ? 'down' : 'partial', ...lengthOf(all.slice(start)) };
@@ -89,7 +94,10 @@ export function verdictOf(all: readonly AvailabilityPeriod[], { fromMs, toMs }: 
   const hasOutage = trouble.some(({ state }) => state === 'failing');
   const isCounted = ({ state }: AvailabilityPeriod): boolean => state === (hasOutage ? 'failing' : 'partial');
   const counted = trouble.slice(trouble.findIndex(isCounted), trouble.findLastIndex(isCounted) + 1);
-  return { kind: hasOutage ? 'back' : 'wasPartial', ...lengthOf(counted) };
+  if (hasOutage) return { kind: 'back', ...lengthOf(counted) };
+  // The first successes may be chance, so it's too early to say that the trouble is over.
+  if (current.toMs - current.fromMs < CHANCE_SUCCESS_MS) return { kind: 'waiting', durationMs: 0 };
+  return { kind: 'wasPartial', ...lengthOf(counted) };
 }
 
 /** Formats a duration as `45 s` or `6 min 5 s`. A failure never lasts `0 s`. */
@@ -123,14 +131,13 @@ interface LaneLook {
   readonly hidesCause: boolean;
 }
 
-/** Returns the periods in the window and the unmeasured time around them, oldest first. */
+/** Returns the periods in the window and the unmeasured time around them, oldest first. The time whose results are pending stays empty. */
 export function segmentsOf(periods: readonly AvailabilityPeriod[], shown: TimeWindow, { kind, widthPx, hidesCause }: LaneLook): Segment[] {
   const texts = visitorTexts();
-  const current = currentPeriod(periods, shown.toMs);
   const shareAt = (ms: number): number => Math.max(0, (ms - shown.fromMs) / (shown.toMs - shown.fromMs));
   const segmentOf = (state: Segment['state'], time: TimeWindow, labels: readonly string[]): Segment => {
     const start = shareAt(time.fromMs);
-    const length = (time === current ? 1 : shareAt(time.toMs)) - start;
+    const length = shareAt(time.toMs) - start;
     const label = labels.find((text) => text.length * LETTER_PX + SEGMENT_PADDING_PX <= length * widthPx) ?? '';
     return { state, start, length, label, description: texts.strip.lasted(durationText(time.toMs - time.fromMs), labels[0]!) };
   };
@@ -142,6 +149,6 @@ export function segmentsOf(periods: readonly AvailabilityPeriod[], shown: TimeWi
     segments.push(segmentOf(period.state, period, labelsOf(period, kind, hidesCause)));
     measuredUntilMs = period.toMs;
   }
-  if (!current) segments.push(gapOf(measuredUntilMs, shown.toMs));
+  if (!currentPeriod(periods, shown.toMs)) segments.push(gapOf(measuredUntilMs, shown.toMs));
   return segments;
 }

@@ -67,7 +67,10 @@ export function namedMarks(marks: readonly AvailabilityMark[], lossesMs: readonl
   return named.filter(({ wallMs }) => wallMs >= fromMs && wallMs <= toMs).sort((a, b) => a.wallMs - b.wallMs);
 }
 
-/** Returns a mark for each recorded moment and `earlier` mark, in rising order of importance: other events, faults, and the `chosen` one. */
+/**
+ * Returns a mark for each recorded moment and `earlier` mark, in rising order of importance: other events, faults, the faults that cost
+ * etcd its quorum, and the `chosen` one.
+ */
 export function momentMarks<Moment extends ClusterMoment & { readonly fact: Fact }>(
   moments: readonly Moment[],
   chosen: Moment | undefined,
@@ -81,11 +84,18 @@ export function momentMarks<Moment extends ClusterMoment & { readonly fact: Fact
   });
   const marks = [...earlier.map((mark) => markOf(mark)), ...moments.map((moment) => markOf(moment, moment))];
   const earlierLosses = earlier.filter((mark) => mark.losesQuorum).map(({ wallMs }) => wallMs);
+  const causes = new Set<MomentMark<Moment>>();
   for (const lossMs of [...earlierLosses, ...quorumLosses(moments)]) {
     const cause = marks.findLast(({ isFault, wallMs }) => isFault && wallMs <= lossMs && lossMs - wallMs <= CAUSE_MS);
-    if (cause) cause.text += `: ${visitorTexts().marks.quorumLost}`;
+    if (!cause) continue;
+    cause.text += `: ${visitorTexts().marks.quorumLost}`;
+    causes.add(cause);
   }
-  const rankOf = ({ moment, isFault }: MomentMark<Moment>): number => (chosen && moment === chosen ? 2 : Number(isFault));
+  const rankOf = (mark: MomentMark<Moment>): number => {
+    if (chosen && mark.moment === chosen) return 3;
+    if (causes.has(mark)) return 2;
+    return mark.isFault ? 1 : 0;
+  };
   return marks.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -32,13 +32,19 @@ export function visitRate(visits: readonly VisitRecord[], nowMs: number): number
  * just gone down aren't serving, although its last visits succeeded.
  */
 export function servingOf(visits: readonly VisitRecord[], pods: readonly PodObject[], isMachineUp: boolean): Serving | undefined {
-  const backends = visits.flatMap((visit) => visit.backends);
+  // The headline and the lane follow the latest round, so a failure that has ended doesn't count here either.
+  const backends = visits.flatMap(({ backends, periods }) => {
+    const hasRecovered = periods.at(-1)?.state === 'ok';
+    return backends.flatMap(({ address, served, failed }) =>
+      hasRecovered && served === 0 ? [] : { address, fails: !hasRecovered && failed > 0 },
+    );
+  });
   if (backends.length === 0) return undefined;
   // A finished pod's IP address may have been reused, and all pods on a host's network share one.
   const addresses = new Set(pods.filter((pod) => podTone(pod) !== 'done' && !pod.spec.hostNetwork).map(({ status }) => status?.podIP));
   const visited = backends.filter(({ address }) => addresses.has(address));
   if (visited.length === 0) return undefined;
-  if (visited.some(({ failed }) => failed > 0)) return 'failing';
+  if (visited.some(({ fails }) => fails)) return 'failing';
   return isMachineUp ? 'serving' : undefined;
 }
 

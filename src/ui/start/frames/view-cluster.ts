@@ -2,6 +2,7 @@
 import { platformProgress, type MountedPage, type PageParameters } from '#ui';
 import type { RunningCluster } from './cluster-host.ts';
 import { endWith, frameLab } from './frame-lab.ts';
+import { runWhileInView } from './run-while-in-view.ts';
 import { scriptedLab } from './scripted-lab.ts';
 
 /** The dock's fixed shell set number, so that its shells persist from page to page. It's higher than any `shell` URL parameter. */
@@ -15,26 +16,6 @@ function freeShellSetNumber({ viewers }: RunningCluster, { dock, shell }: PagePa
   return number;
 }
 
-/**
- * Keeps the cluster's time running while the frame is in view. Call the returned function to start time while the frame is out of view: it
- * then runs until the frame has scrolled in and out again.
- */
-function runWhileInView(keepRunning: () => () => void, left: AbortSignal): () => void {
-  let end: (() => void) | undefined;
-  let wasInView = false;
-  const run = (): void => void (end ??= keepRunning());
-  const observer = new IntersectionObserver((entries) => {
-    for (const { isIntersecting } of entries) {
-      if (isIntersecting) run();
-      else if (wasInView) end = void end?.();
-      wasInView = isIntersecting;
-    }
-  });
-  observer.observe(document.documentElement);
-  endWith(left, () => observer.disconnect());
-  return run;
-}
-
 /** Shows the cluster in this frame, and returns a function that stops showing it. */
 export function viewCluster(
   page: MountedPage,
@@ -46,8 +27,8 @@ export function viewCluster(
   const leaving = new AbortController();
   const left = leaving.signal;
   const keepRunning = (): (() => void) => endWith(left, running.pause.keepRunning());
-  const isFigure = parameters.embed && !parameters.dock && !platformProgress();
-  if (!isFigure) keepRunning();
+  const pausesOutOfView = parameters.embed && !parameters.dock && !platformProgress();
+  if (!pausesOutOfView) keepRunning();
 
   const shells = freeShellSetNumber(running, parameters);
   const viewer = { frame: window, page, shells: parameters.panels.includes('terminal') ? shells : undefined };
@@ -66,7 +47,7 @@ export function viewCluster(
     onTyped: noteWork,
     closeLater: (close) => running.later(close, CLOSE_AFTER_MS),
   });
-  window.lab = isFigure ? scriptedLab(lab, keepRunning, runWhileInView(keepRunning, left)) : lab;
+  window.lab = pausesOutOfView ? scriptedLab(lab, keepRunning, runWhileInView(keepRunning, left)) : lab;
 
   // Clicks in the dock can change the cluster too, so it no longer counts as new.
   if (parameters.dock) noteWork();

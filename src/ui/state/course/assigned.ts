@@ -35,9 +35,7 @@ export async function readAssigned(course: Course, entries: Entries, language?: 
     const head = isOwnLesson(path)
       ? await source.ownHead(path, language).catch(reasonOf)
       : ((await source.heads(language)).find(({ id }) => id === path) ?? path.slice(0, 60));
-    if (typeof head === 'string') return head;
-    // A built-in lesson's part is an ID, and no heading.
-    return isOwnLesson(path) ? { ...head, kind } : { ...head, kind, ownPart: undefined };
+    return typeof head === 'string' ? head : { ...head, kind };
   }
   const found = await Promise.all(entries.map(read));
   return {

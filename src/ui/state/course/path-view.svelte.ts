@@ -74,6 +74,12 @@ export class PathView {
     return this.progressOf(id)?.isDone === true;
   }
 
+  /** Whether all lessons of the first chapter are done. It's false until the list has loaded. */
+  get isChapterDone(): boolean {
+    const chapter = this.coreOf('first-chapter');
+    return chapter.length > 0 && chapter.every(({ id }) => this.isDone(id));
+  }
+
   coreOf(track: Track): readonly LessonHead[] {
     return this.core.filter(({ part }) => trackOf(part) === track);
   }

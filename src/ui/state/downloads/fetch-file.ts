@@ -1,8 +1,8 @@
 /** Fetches a file from the lab's own site or from its real host. No other code in the page contacts another host. */
+import { chunksOf } from '#lab/watch';
 import { ignoreFailure } from '#stdlib';
 import type { english } from '#texts/en/downloads.ts';
 import { policyAllows, RAW_HOST, sitePathOf } from '../../model/download-urls.ts';
-import { chunksOf } from '../lab/body-chunks.ts';
 
 export const FILE_BYTES_MAX = 16 * 1024 ** 2;
 const DOWNLOAD_TIMEOUT_MS = 60_000;

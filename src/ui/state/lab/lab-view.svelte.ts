@@ -1,6 +1,6 @@
 /**
  * The page's reactive view of a lab. It routes the lab's events to the stores that hold the state, and decides when they are redrawn: at
- * most a few times a second, but at once for an event that the time bar marks. Detaching it leaves the lab running.
+ * most a few times a second, but at once for an event that the timeline marks. Detaching it leaves the lab running.
  */
 import type { Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
@@ -107,6 +107,11 @@ export class LabView {
 
   get phase(): BootStatus['phase'] {
     return this.boot.phase;
+  }
+
+  /** Whether the cluster has neither become ready nor failed yet. */
+  get isStarting(): boolean {
+    return this.phase === 'starting' || this.phase === 'booting';
   }
 
   /** Why the cluster is missing or not ready. It is '' if nothing is wrong. */
@@ -298,13 +303,13 @@ export class LabView {
     )
       for (const list of this.#lists.all) list.nudge(true);
     if (differsOnlyInCounters(previous, machine)) this.#slowBatch.request();
-    // Flush at once if the change gets a mark on the time bar, or if a stuck machine restarts, which a terminal must see. The next regular
+    // Flush at once if the change gets a mark on the timeline, or if a stuck machine restarts, which a terminal must see. The next regular
     // update can be half a lab minute away at 60×, and never comes on a hidden page.
     else if (previous?.state === 'stuck' || (this.phase !== 'booting' && happenings(previous, machine).some(isMarked))) this.#flush();
     else this.#machineBatch.request();
   }
 
-  /** Marks the end of the boot on the time bar, once every list of the ready cluster has arrived. */
+  /** Marks the end of the boot on the timeline, once every list of the ready cluster has arrived. */
   #markBoot(): void {
     if (this.recording.hasBoot || this.phase !== 'ready') return;
     if (this.spec?.controlPlanes !== 0 && this.#lists.all.some(({ state }) => state !== 'watching')) return;

@@ -1,4 +1,4 @@
-/** Records a `LabView`'s state as a `Moment`, which the time bar can show later, and fills a `LabView` from a recorded moment. */
+/** Records a `LabView`'s state as a `Moment`, which the timeline can show later, and fills a `LabView` from a recorded moment. */
 import type { ClusterSpec } from '#spec';
 import type { KubeObject } from '#diagnoses';
 import type { ActivityLog } from './activity-log.svelte.ts';

@@ -3,47 +3,19 @@
  * retries with exponential backoff. It has no timer: the backoff is counted in calls to `nudge`, which its owner makes about once a second.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import { jsonLines } from '#apimachinery';
 import type { Lab } from '#lab';
+import { followList, WatchExpired, type Follower, type ListForm } from '#lab/watch';
 import { errorMessage } from '#stdlib';
 import { goneKeys, keyOf, type KubeObject } from '#diagnoses';
 import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
-import { chunksOf } from './body-chunks.ts';
 import { Refusal, refusalOf } from './refusal.ts';
 
 /** The maximum backoff, in calls to `nudge`. */
 const NUDGES_BETWEEN_TRIES_MAX = 8;
 
-interface WatchLine {
-  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
-  readonly object: KubeObject & { readonly code?: number; readonly message?: string };
-}
-
-interface ListBody<T> {
-  readonly metadata: { readonly resourceVersion: string };
-  readonly items: readonly T[];
-}
-
-/** The watch's resource version is too old (410 Gone), so the resource must be listed again. */
-class Expired extends Error {}
-
 /** Marks the page's own requests, so that lesson checks ignore them. */
 export const PAGE_USER_AGENT = { 'x-user-agent': 'tabernetes-page' } as const;
-
-/** A list's response format, and how to extract objects from the list and from watch events. */
-export interface ListForm<T> {
-  readonly accept: string;
-  items(body: unknown): readonly T[];
-  changed(object: unknown): readonly T[];
-}
-
-/** The default format, with complete JSON objects. */
-const wholeObjects = <T>(): ListForm<T> => ({
-  accept: 'application/json',
-  items: (body) => (body as ListBody<T>).items,
-  changed: (object) => [object as T],
-});
 
 interface WatchedListOptions<T extends KubeObject> {
   readonly form?: ListForm<T>;
@@ -78,9 +50,9 @@ export class WatchedList<T extends KubeObject> {
   readonly #changed = new KeyedBuffer<T | undefined>();
   readonly #batch: FrameBatch;
 
-  readonly #form: ListForm<T>;
+  readonly #form: ListForm<T> | undefined;
 
-  constructor(path: string, { form = wholeObjects(), batched }: WatchedListOptions<T>) {
+  constructor(path: string, { form, batched }: WatchedListOptions<T>) {
     this.path = path;
     this.#form = form;
     this.#batch = batched(() => this.#show());
@@ -124,16 +96,18 @@ export class WatchedList<T extends KubeObject> {
   }
 
   async #run(fetch: Lab['fetch'], signal: AbortSignal): Promise<void> {
-    let version: string | undefined;
+    const options = { signal, headers: PAGE_USER_AGENT, form: this.#form, errorOf: refusalOf };
+    const follower: Follower<T> = {
+      onList: (items) => this.#replace(items),
+      onChange: (type, item) => this.#buffer(keyOf(item), type === 'DELETED' ? undefined : item),
+      onWatchEnd: () => void (this.#wait = 1),
+    };
     while (!signal.aborted) {
       try {
-        version ??= await this.#list(fetch, signal);
-        version = await this.#watch(fetch, version, signal);
-        this.#wait = 1;
+        await followList(fetch, this.path, options, follower);
       } catch (error) {
         if (signal.aborted) return;
-        version = undefined;
-        if (error instanceof Expired) continue;
+        if (error instanceof WatchExpired) continue;
         this.state = this.state === 'waiting' ? 'waiting' : 'broken';
         this.failures++;
         this.problem = errorMessage(error);
@@ -155,11 +129,7 @@ export class WatchedList<T extends KubeObject> {
     });
   }
 
-  async #list(fetch: Lab['fetch'], signal: AbortSignal): Promise<string> {
-    const response = await fetch(this.path, { signal, headers: { ...PAGE_USER_AGENT, accept: this.#form.accept } });
-    if (!response.ok) throw await refusalOf(response);
-    const body = (await response.json()) as ListBody<T>;
-    const items = this.#form.items(body);
+  #replace(items: readonly T[]): void {
     // The list replaces any changes that are still buffered.
     this.#changed.take();
     for (const key of goneKeys(this.items.keys(), items)) this.#changed.set(key, undefined);
@@ -170,30 +140,6 @@ export class WatchedList<T extends KubeObject> {
     this.state = 'watching';
     this.failures = 0;
     this.problem = '';
-    return body.metadata.resourceVersion;
-  }
-
-  /** Reads the watch until it ends, and returns the last resource version. */
-  async #watch(fetch: Lab['fetch'], from: string, signal: AbortSignal): Promise<string> {
-    let version = from;
-    const response = await fetch(
-      `${this.path}${this.path.includes('?') ? '&' : '?'}watch=1&allowWatchBookmarks=true&resourceVersion=${from}`,
-      {
-        signal,
-        headers: { ...PAGE_USER_AGENT, accept: this.#form.accept },
-      },
-    );
-    if (response.status === 410) throw new Expired('expired');
-    if (!response.ok || !response.body) throw await refusalOf(response);
-    for await (const line of jsonLines(chunksOf(response.body))) {
-      const { type, object } = line as WatchLine;
-      if (type === 'ERROR')
-        throw object.code === 410 ? new Expired('expired') : new Error(object.message ?? 'the watch ended with an error');
-      const items = type === 'BOOKMARK' ? [] : this.#form.changed(object);
-      version = object.metadata.resourceVersion || items.at(-1)?.metadata.resourceVersion || version;
-      for (const item of items) this.#buffer(keyOf(item), type === 'DELETED' ? undefined : item);
-    }
-    return version;
   }
 
   #buffer(key: string, item: T | undefined): void {

@@ -1,4 +1,4 @@
-/** The page's interface to Undo. Its code is fetched after the first paint, and only by a page that has a time bar or is a dock. */
+/** The page's interface to Undo. Its code is fetched after the first paint, and only by a page that has a timeline or is a dock. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { Translatable } from '#texts/text-of.ts';
 import type { Action } from './history.svelte.ts';

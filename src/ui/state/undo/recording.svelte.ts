@@ -1,5 +1,5 @@
 /**
- * Records the page's view of the cluster at each mark on the time bar. Machines and objects are immutable, so moments share them by
+ * Records the page's view of the cluster at each mark on the timeline. Machines and objects are immutable, so moments share them by
  * reference.
  */
 import type { LabEvents, LabFault, MachineInfo } from '#lab';
@@ -42,14 +42,14 @@ export interface Moment {
   readonly leases: RecordedList<LeaseObject>;
 }
 
-/** A mark on the time bar, without the cluster's state. It's all that is left of a moment after a reload. */
+/** A mark on the timeline, without the cluster's state. It's all that is left of a moment after a reload. */
 export interface Mark extends Pick<Moment, 'fact' | 'wallMs'> {
   readonly losesQuorum: boolean;
 }
 
 const objectsOf = ({ pods, nodes, leases }: Moment): number => pods.items.length + nodes.items.length + leases.items.length;
 
-/** One cluster's recorded moments, and the moment that the user has selected on the time bar. */
+/** One cluster's recorded moments, and the moment that the user has selected on the timeline. */
 export class Recording {
   /** Oldest first. */
   moments = $state.raw<readonly Moment[]>([]);

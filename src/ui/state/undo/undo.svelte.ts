@@ -1,6 +1,6 @@
 /**
- * Connects the undo history to the lab and to the time bar. The learner's cluster and a lesson's cluster each have their own history. For
- * each snapshot, it also remembers what the page showed, so that a restore brings back the time bar's marks and the activity log.
+ * Connects the undo history to the lab and to the timeline. The learner's cluster and a lesson's cluster each have their own history. For
+ * each snapshot, it also remembers what the page showed, so that a restore brings back the timeline's marks and the activity log.
  */
 import type { Lab, SnapshotInfo } from '#lab';
 import { undoTexts } from '#texts/en/undo.ts';
@@ -32,7 +32,7 @@ interface ClusterUndo {
   readonly pages: Map<string, ShownPage>;
 }
 
-/** A result for the time bar to announce. */
+/** A result for the timeline to announce. */
 interface Outcome {
   readonly text: () => string;
   readonly isWarning?: boolean;
@@ -168,7 +168,7 @@ export class Undo {
     history.keepOnly(snapshots);
   }
 
-  /** Adds a step's mark to the time bar, before the marks of its consequences, which may be there already. */
+  /** Adds a step's mark to the timeline, before the marks of its consequences, which may be there already. */
   #mark({ snapshot, label, order }: Step): void {
     const page = this.pageAt(snapshot);
     if (!page) return;

@@ -31,7 +31,7 @@ test.each(['one line', 'two\nlines'])('without a clipboard, it shows and selects
   await expect.element(page.getByRole('textbox')).toHaveFocus();
   await expect.element(page.getByRole('textbox')).toHaveSelection(text);
   expect(await violations()).toEqual([]);
-  await page.getByText('blocked access').click();
+  await page.getByText(/blocked access/).click();
   await expect.element(page.getByRole('textbox')).not.toBeInTheDocument();
 });
 

@@ -50,7 +50,7 @@ test('a question for a name keeps the extension, and stays open if the name is r
   const answer = ask({ title: 'Rename', answers: [{ id: 'ok', label: 'Rename' }], field: { value: 'a.yaml', submit, errorText: String } });
   await expect.element(page.getByRole('textbox', { name: 'Name' })).toHaveFocus();
   await userEvent.keyboard('web{Enter}');
-  await expect.element(page.getByRole('alert')).toHaveTextContent('The name is taken.');
+  await expect.element(page.getByRole('alert')).toMatchTextContent('The name is taken.');
   await userEvent.keyboard('2{Enter}');
   expect(await answer).toBe('ok');
   expect(submit.mock.calls).toEqual([['web.yaml'], ['web2.yaml']]);

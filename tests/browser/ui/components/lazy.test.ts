@@ -17,7 +17,7 @@ test('a view that throws shows the error with its details, and comes back on Ret
   const names = new SvelteMap(['web', 'web'].entries());
   await render(Lazy, { props: { load, props: { names } } });
   for (const round of [1, 2]) {
-    await alert().toHaveTextContent(/has stopped .* each_key_duplicate/);
+    await alert().toMatchTextContent(/has stopped .* each_key_duplicate/);
     expect(report).toHaveBeenCalledTimes(round);
     expect(await violations()).toEqual([]);
     await userEvent.type(page.getByRole('button', { name: 'Copy details' }), '{Enter}');
@@ -35,7 +35,7 @@ test("a view that can't be downloaded names its file, and loads on Retry, the se
   const flaky = vi.fn(load).mockRejectedValueOnce(error).mockRejectedValueOnce(error);
   await render(Lazy, { props: { load: flaky, props: { names: new SvelteMap([[0, 'redis']]) } } });
   for (const calls of [1, 2]) {
-    await alert().toHaveTextContent(/couldn’t download the file help-1\.js/);
+    await alert().toMatchTextContent(/couldn’t download the file help-1\.js/);
     expect(flaky).toHaveBeenCalledTimes(calls);
     await page.getByRole('button', { name: 'Retry' }).click();
   }

@@ -144,7 +144,7 @@ test('work survives a reload during each setup, other scenarios and a second tab
   });
 });
 
-test('the cluster that commit 9e5ca02b8 stored becomes an attempt, and its interrupted setup is finished', STORY, async () => {
+test('the cluster that version 0.5.0 stored becomes an attempt, and its interrupted setup is finished', STORY, async () => {
   const old = oldScenario();
   const { url, context, page, errors } = await openSite(old.files);
   const oldData = () => page.evaluate(async () => [...Object.keys(localStorage), ...(await indexedDB.databases()).map(({ name }) => name)]);

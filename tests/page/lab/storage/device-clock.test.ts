@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => tab.close());
 
 /** Puts the databases of an old cluster into the browser under another cluster's name. */
-async function restore(fixture: Parameters<typeof storedCluster>[0], clusterName: string = fixture): Promise<void> {
+async function restore(fixture: Parameters<typeof storedCluster>[0], clusterName: string): Promise<void> {
   await tab.page.evaluate(
     async ([json, cluster]) => {
       for (const [name, stores] of Object.entries(JSON.parse(json) as Databases)) {
@@ -60,15 +60,15 @@ async function expectWhole(labTimeAtLeastMs: number): Promise<void> {
 
 const status = async (): Promise<string> => (await tab.page.locator('header p.status').textContent())!.trim();
 
-test('a cluster that bad3f7c stored opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
-  await restore('stored-bad3f7c');
+test('a cluster that 0.1.0 stored opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
+  await restore('stored-0.1.0', 'stored');
   for (const laterMs of [400 * DAY_MS, TEN_YEARS_MS, DAY_MS]) {
-    await openAfter(laterMs, '?cluster=stored-bad3f7c');
+    await openAfter(laterMs, '?cluster=stored');
     await expectWhole(laterMs);
   }
 });
 
-test('a cluster that bad3f7c saved opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
+test('a cluster that 0.1.0 saved opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
   for (const laterMs of [400 * DAY_MS, TEN_YEARS_MS]) {
     await openAfter(laterMs, `?cluster=saved-${laterMs}&controlPlanes=1&workers=1`);
     await tab.page.evaluate(
@@ -82,14 +82,14 @@ test('a cluster that bad3f7c saved opens after 400 days, after 10 years, and wit
   await tab.sh('kubectl create ingress web --class=nginx --rule=web.example/*=web:80');
 });
 
-test('a cluster that 9187f8c stored opens after 10 years', TIMEOUT, async () => {
-  await restore('stored-9187f8c');
-  await openAfter(TEN_YEARS_MS, '?cluster=stored-9187f8c');
+test('a cluster that 0.1.0-pre stored opens after 10 years', TIMEOUT, async () => {
+  await restore('stored-0.1.0-pre', 'oldest');
+  await openAfter(TEN_YEARS_MS, '?cluster=oldest');
   await expectWhole(TEN_YEARS_MS);
 });
 
 test('a cluster whose disks were being moved when the storage filled up opens whole once there is room', TIMEOUT, async () => {
-  await restore('stored-bad3f7c', 'moved');
+  await restore('stored-0.1.0', 'moved');
   await tab.page.addInitScript(() => {
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = function (...args) {
@@ -109,9 +109,9 @@ test('a cluster whose disks were being moved when the storage filled up opens wh
 });
 
 test('a stuck cluster recovers, and its page then names faults of its clock and certificates', STORY, async () => {
-  await step('a cluster that bad3f7c left stuck opens with the clock corrected', async () => {
-    await restore('stuck-bad3f7c');
-    await openAfter(DAY_MS, '?cluster=stuck-bad3f7c#map/faults');
+  await step('a cluster that 0.1.0 left stuck opens with the clock corrected', async () => {
+    await restore('stuck-0.1.0', 'stuck');
+    await openAfter(DAY_MS, '?cluster=stuck#map/faults');
     await expectWhole(400 * DAY_MS);
   });
 

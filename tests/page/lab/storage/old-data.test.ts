@@ -1,4 +1,4 @@
-/** A learner finds everything that commit d8f9c53a stored. The tests look only at the page and `window.lab`, and never at storage. */
+/** A learner finds everything that version 0.2.0 stored. The tests look only at the page and `window.lab`, and never at storage. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

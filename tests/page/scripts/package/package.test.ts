@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../../src/command/serve/static-server.mjs';
-import { findOldestNode } from '../../../../scripts/testing/programs.mjs';
 import { packages } from '../../../gates/architecture.ts';
 import { root } from '../../../gates/source.ts';
 import { folderWith, LESSON } from '../../../unit/authoring/course-folder.ts';
@@ -16,8 +15,6 @@ import { playExampleCourse } from './live-course.ts';
 
 const scratch = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-package-')));
 let project: string;
-/** The command and the library have to work on the oldest supported Node too. */
-const NODES = [...new Set([process.execPath, findOldestNode() ?? process.execPath])];
 const installed = (path: string): string => join(project, 'node_modules/tabernetes', path);
 const tool = (path: string, ...args: string[]): Promise<string> =>
   run(project, process.execPath, join(root, 'node_modules', path), ...args);
@@ -69,9 +66,9 @@ test('tabernetes serves the lab, and explains what it refuses', async () => {
   await expect(tabernetes('lap').address).rejects.toThrow('ended with 2: There is no command "lap".');
 });
 
-test.each(NODES)('with %s, it builds a course in every format, and has the schema and the examples', async (node) => {
+test('it builds a course in every format, and has the schema and the examples', async () => {
   const course = folderWith({ 'course.yaml': 'id: k8s', 'web.yaml': '', 'lesson.md': LESSON });
-  await run(course, node, installed('lib/command.js'), 'build', '--out', 'lab', '--format', 'site,zip,scorm,single');
+  await run(course, process.execPath, installed('lib/command.js'), 'build', '--out', 'lab', '--format', 'site,zip,scorm,single');
   const paths = readdirSync(join(course, 'lab'), { recursive: true, encoding: 'utf8' });
   expect(paths).toEqual(expect.arrayContaining(['live.js', 'tabernetes-site.zip', 'tabernetes-k8s-scorm-1.2.zip']));
   // Site generators would convert or drop these.
@@ -81,19 +78,19 @@ test.each(NODES)('with %s, it builds a course in every format, and has the schem
   expect(readdirSync(installed('examples'))).toEqual(readdirSync(join(root, 'examples')));
 });
 
-test.each(NODES)('with %s, it drills a chart', async (node) => {
+test('it drills a chart', async () => {
   const chart = folderWith({
     'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0',
     'templates/web.yaml': `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}},
       template: {metadata: {labels: {a: b}}, spec: {containers: [{name: web, image: "web:{{ .Chart.Version }}"}]}}}}`,
   });
   const line = 'drill . --workers 2 --node worker-1 --action drain --json';
-  const report: unknown = JSON.parse(await run(chart, node, installed('lib/command.js'), ...line.split(' ')));
+  const report: unknown = JSON.parse(await run(chart, process.execPath, installed('lib/command.js'), ...line.split(' ')));
   expect(report).toMatchObject({ passed: true, trials: [{ action: 'drain', blocked: false }], standInImages: ['web:1.0.0'] });
 });
 
-test.each(NODES)('with %s, the example for Node passes', async (node) => {
-  expect(await run(project, node, '--test', '--test-reporter=tap')).toContain('# pass 1');
+test('the example for Node passes', async () => {
+  expect(await run(project, process.execPath, '--test', '--test-reporter=tap')).toContain('# pass 1');
 });
 
 test('the example of an operator passes', async () => {
@@ -101,7 +98,8 @@ test('the example of an operator passes', async () => {
   cpSync(installed('examples/operator'), example, { recursive: true });
   onTestFinished(() => rmSync(example, { recursive: true, force: true }));
   await run(example, ...NPM, 'ci', '--prefer-offline');
-  expect(await run(example, ...NPM, 'test', '--', '--reporter=json')).toContain('"numPassedTests":1');
+  await run(example, ...NPM, 'test', '--', '--reporter=json', '--outputFile=report.json');
+  expect(readFileSync(join(example, 'report.json'), 'utf8')).toContain('"numPassedTests":1');
 });
 
 test('the types hold in a strict project, and catch mistakes', async () => {

@@ -10,7 +10,7 @@ const ADDITIONS = [
     text: `<script>import { getViews } from '../../state/context.ts'; const { lab } = getViews();</script><h2>{lab.spec?.zones} zones</h2>`,
     list: 'app/shell/panels.ts',
     place: /(?=\];\s*$)/,
-    line: `{ name: 'zones', title: { en: 'Zones', de: 'Zonen' }, load: () => import('./zones.svelte') }`,
+    line: `{ name: 'zones', title: () => 'Zones', load: () => import('./zones.svelte') }`,
   },
   {
     file: 'greeting.svelte',

@@ -38,6 +38,8 @@ function cueProblems(element: HTMLElement, frame: DOMRect): string[] {
       cue?.checkVisibility({ opacityProperty: true }) && isOnTop(cue, y) && /\w\w"/.test(getComputedStyle(cue, '::after').content);
     const hiddenPx = Math.abs(box[edge] - shown[edge]);
     if (!isOnTop(element, y)) return `something covers ${nameOf(element)}`;
+    const hasMoreButton = edge === 'bottom' && element.closest('.lesson-column')?.querySelector('[data-does=scroll]');
+    if (hasMoreButton) return hasCue ? `${nameOf(element)} has a cue beside the footer's More` : [];
     if (hiddenPx > SLACK_PX && !hasCue) return `${nameOf(element)} looks complete, but its ${edge} is hidden`;
     return hasCue && Math.abs(box[edge] - frame[edge]) > 2 * LINE_PX && hiddenPx === 0 ? `${nameOf(element)} is whole, but has a cue` : [];
   });

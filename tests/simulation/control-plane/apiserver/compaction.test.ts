@@ -59,7 +59,10 @@ describe('compaction by the API servers', () => {
     ] as const)
       expect(Math.abs(after.atMs - before.atMs - 5 * MINUTE_MS)).toBeLessThanOrEqual(30_000);
     const old = await student.run(etcdctlOn(hosts[0]!, `get compact_rev_key --rev=${third.revision - 1}`));
-    expect(old).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: mvcc: required revision has been compacted\n' });
+    expect(old).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringMatching(/\nError: etcdserver: mvcc: required revision has been compacted\n$/),
+    });
     expect((await student.run(etcdctlOn(hosts[1]!, `get compact_rev_key --rev=${third.revision}`))).exitCode).toBe(0);
   });
 

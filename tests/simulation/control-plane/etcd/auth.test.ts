@@ -23,7 +23,7 @@ describe('a cluster whose etcd asks who is there', () => {
       expect(refused).toMatchObject({ exitCode: 1, stderr: 'error: failed to create configmap: etcdserver: permission denied\n' });
       // The certificate of etcdctl names nobody that is a user either; a password goes before it.
       const nobody = await student.run(etcdctlOn('control-plane', 'get /registry --prefix --keys-only'));
-      expect(nobody).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: permission denied\n' });
+      expect(nobody).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/\nError: etcdserver: permission denied\n$/) });
       await etcdctl('--user=root:secret auth disable');
       await student.sh('kubectl create configmap let-in');
     });

@@ -41,7 +41,7 @@ async function caughtBy(fault: PlantedFault): Promise<string | undefined> {
       build: {
         ssr: 'tests/simulation/run.ts',
         outDir,
-        target: 'node20',
+        target: 'node26',
         emptyOutDir: true,
         rolldownOptions: { output: { entryFileNames: 'main.mjs' } },
       },

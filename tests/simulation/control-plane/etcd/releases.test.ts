@@ -130,6 +130,8 @@ describe('etcdctl and etcdutl', () => {
       ['etcdctl snapshot save /s.db', /at \/s.db\n$/, /Server version 3\.6\.0\n$/],
       ['etcdctl snapshot status /s.db', /^Deprecated/, /COMMANDS:\n {2}save.*\n\n$/],
       ['etcdctl snapshot restore /s.db --data-dir=/a', /restored snapshot/, /^Error: unknown flag: --data-dir/],
+      ['etcdutl snapshot restore /s.db', /^Error: required flag\(s\) "data-dir" not set\n/, /restored snapshot/],
+      ['etcdctl snapshot restore /s.db --name=b', /restored snapshot.*\/b\.etcd/, /^Error: unknown flag: --name/],
       ['etcdctl defrag --data-dir=/a', /^Use `etcdutl defrag`.*\n\n$/, /unknown flag: --data-dir/],
       ['etcdutl snapshot status /s.db', /, 4, 3, \d+ B\n/, /, 4, 2, \d+ B, 3\.6\.0\n/],
     ];

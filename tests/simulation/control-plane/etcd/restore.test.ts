@@ -18,6 +18,25 @@ const componentsOf = (student: Student, machine: string, ...components: string[]
 const names = async (student: Student): Promise<string[]> =>
   (await student.list('/api/v1/namespaces/default/configmaps')).map(({ metadata }) => metadata.name);
 
+/** Waits until etcd has the restored data. A read by name doesn't come from the API server's cache. */
+const untilRestored = (student: Student): Promise<number> =>
+  student.eventually(
+    'etcd has the old data',
+    400_000,
+    async () => (await student.read('/api/v1/namespaces/default/configmaps/before')) !== undefined,
+  );
+
+async function restartComponents(student: Student): Promise<void> {
+  await student.sh(on('control-plane', `mkdir /root/off && mv ${MANIFESTS}/kube-*.yaml /root/off/`));
+  await student.eventually(
+    'the control plane is stopped',
+    120_000,
+    () => componentsOf(student, 'control-plane', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager') === 0,
+  );
+  await student.sh(on('control-plane', `mv /root/off/*.yaml ${MANIFESTS}/`));
+  for (const machine of ['control-plane', 'worker-1']) await student.sh(on(machine, 'systemctl restart kubelet'));
+}
+
 describe('a snapshot of a single member', () => {
   let student: Student;
 
@@ -47,9 +66,11 @@ describe('a snapshot of a single member', () => {
     });
 
     await step(
-      'is what the cluster holds after the hostPath of the manifest was changed: what was deleted is back, what came later is gone',
+      'is what the cluster holds after the hostPath of the manifest was changed and the components restarted: what was deleted is back, what came later is gone',
       async () => {
         await student.sh(on('control-plane', `sed -i 's|path: /var/lib/etcd$|path: /var/lib/etcd-restored|' ${MANIFESTS}/etcd.yaml`));
+        await untilRestored(student);
+        await restartComponents(student);
         await student.eventually('the old data are served', 400_000, async () => {
           const found = await names(student);
           return found.includes('before') && !found.includes('after');
@@ -79,7 +100,7 @@ describe('a Deployment that was deleted after the snapshot', () => {
   const restore = async (directory: string, flags = ''): Promise<void> => {
     await student.sh(on('control-plane', `etcdutl snapshot restore ${BACKUP} --data-dir ${directory} ${flags}`));
     await student.sh(on('control-plane', `sed -i 's|path: /var/lib/etcd.*$|path: ${directory}|' ${MANIFESTS}/etcd.yaml`));
-    await student.eventually('the old data are served', 400_000, async () => (await names(student)).includes('before'));
+    await untilRestored(student);
   };
   const pods = async (): Promise<number> => (await student.list('/api/v1/namespaces/default/pods')).length;
 
@@ -116,14 +137,7 @@ describe('a Deployment that was deleted after the snapshot', () => {
       await student.sh('kubectl delete configmap before');
       await student.eventually('its pods are gone', 60_000, async () => (await pods()) === 0);
       await restore('/var/lib/etcd-plain');
-      await student.sh(on('control-plane', `mkdir /root/off && mv ${MANIFESTS}/kube-*.yaml /root/off/`));
-      await student.eventually(
-        'the control plane is stopped',
-        120_000,
-        () => componentsOf(student, 'control-plane', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager') === 0,
-      );
-      await student.sh(on('control-plane', `mv /root/off/*.yaml ${MANIFESTS}/`));
-      for (const machine of ['control-plane', 'worker-1']) await student.sh(on(machine, 'systemctl restart kubelet'));
+      await restartComponents(student);
       await student.eventually('the worker runs its containers', 300_000, async () => (await running()).length === 2);
     });
   });

@@ -205,7 +205,7 @@ export const FAULT_ROWS: readonly Row[] = [
     waitsMs: 15_000,
     evidence: [
       ['kubectl get nodes', /x509: certificate has expired/],
-      [SCHEDULER, /error retrieving resource lock .*x509: certificate has expired/],
+      [SCHEDULER, /failed to list .*x509: certificate has expired/],
       ['ssh control-plane kubeadm certs check-expiration', /apiserver .*<invalid>/],
     ],
   },
@@ -216,7 +216,7 @@ export const FAULT_ROWS: readonly Row[] = [
     evidence: [
       ['kubectl get nodes', /x509: certificate has expired/],
       [KUBELET, /Failed to update lease: .*x509: certificate has expired/],
-      [SCHEDULER, /error retrieving resource lock .*x509: certificate has expired/],
+      [SCHEDULER, /failed to list .*x509: certificate has expired/],
       ['ssh control-plane kubeadm certs check-expiration', /apiserver .*<invalid>/],
     ],
   },
@@ -242,7 +242,7 @@ export const MISTAKE_ROWS: readonly Row[] = [
       [withToken('$(cat gone)'), /401/],
       [API_SERVER, /err="\[invalid bearer token, serviceaccounts \\"gone\\" not found\]"/],
       [`curl -sk --cert a.crt --key a.key ${SERVER}/api`, /401/],
-      [API_SERVER, /err="verifying certificate SN=\d+, SKID=, AKID= failed: x509: certificate signed by unknown authority"/],
+      [API_SERVER, /, verifying certificate SN=\d+, SKID=, AKID= failed: x509: certificate signed by unknown authority\]"/],
       ['curl -sk --cert a.crt --key a.key https://worker-1:10250/pods; curl https://worker-1:10250', /Unauthorized/],
       [
         KUBELET,

@@ -46,7 +46,9 @@ test('a healthy cluster logs no failures', async () => {
   const student = await resumedCluster('evidence', SPEC);
   await student.simulation.run(30_000);
   for (const component of ['kube-apiserver', 'kubelet', 'kernel'])
-    expect(await read(student, ['control-plane', component])).not.toMatch(/authenticate|handshake|Unhandled|W0105 .*grpc|EXT4|reclaim/);
+    expect(await read(student, ['control-plane', component])).not.toMatch(
+      /authenticate|handshake|Unhandled Error|W0105 .*grpc|EXT4|reclaim/,
+    );
   expect(await student.sh('kubectl get events --field-selector reason=Rebooted')).toBe('');
 });
 

@@ -193,7 +193,8 @@ it('the instruments show a frozen component, its unread data and its failed prob
   await undoAfterTest(student);
   await begin('freeze', { machine: 'control-plane', component: 'kube-scheduler' });
   await student.sh('kubectl create deployment web --image=nginx --replicas=3');
-  await pass(25);
+  // A probe takes 15 s to fail, and the first one after the previous test's undo doesn't count.
+  await pass(35);
   expect(await on('control-plane', 'ps -o stat= -C kube-scheduler')).toMatch(/^T/);
   expect(await on('control-plane', 'ss -tnp | grep kube-scheduler')).toMatch(/^ESTAB +[1-9]\d+ /m);
   const probes = await student.sh('kubectl get --raw /api/v1/nodes/control-plane/proxy/metrics/probes');

@@ -2,8 +2,7 @@
 // @covers src/lab/simulated/prepared-clusters.ts
 // @covers src/os/host/snapshot
 import { expect, test } from 'vitest';
-import { shapeKey } from '#lab';
-import { completeSpec, FIRST_CLUSTER } from '#spec';
+import { shapeKey, completeSpec, FIRST_CLUSTER } from '#spec';
 import { CURRENT } from '#releases';
 import { clusterFiles } from '../../../../scripts/prepared/clusters.ts';
 import { planClusters } from '../../../../scripts/prepared/plan.ts';

@@ -26,7 +26,7 @@ async function open(kind: string, { wallMs, state, disks, snapshot }: ReturnType
 }
 
 it.each(KINDS)('starts the scripts in a %s of format 7 once more, and continues them from then on', async (kind) => {
-  const { lab, sh, resume, errors } = await open(kind, resumableCluster('a01ce7ec'));
+  const { lab, sh, resume, errors } = await open(kind, resumableCluster('0.4.0'));
   for (let round = 0; round < 2; round++) {
     await sh('sleep 35');
     expect(await sh('cat note.txt; kubectl exec client -- cat /tmp/state; kubectl exec cache -- redis-cli get kept')).toBe(
@@ -60,7 +60,7 @@ it.each(KINDS)('resumes a %s of format 6', async (kind) => {
 });
 
 it('offers a newer add-on to a stored cluster that resumes', async () => {
-  const { lab, sh } = await open('stored cluster', resumableCluster('a01ce7ec'));
+  const { lab, sh } = await open('stored cluster', resumableCluster('0.4.0'));
   const claim = 'spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
   const pod = 'spec: {containers: [{name: web, image: nginx}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}';
   await sh('kubectl apply -f ~/addons/disks.yaml');

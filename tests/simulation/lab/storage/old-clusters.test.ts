@@ -37,18 +37,18 @@ const identityOf = (certificate: X509Certificate): unknown[] => [
   certificate.publicKey.export({ type: 'spki', format: 'pem' }),
 ];
 
-it('a cluster that a01ce7ec saved opens, and can build images', async () => {
+it('a cluster that 0.4.0 saved opens, and can build images', async () => {
   const student = atTheKeyboard(await simulatedLab('format 3', { controlPlanes: 1, workers: 0 }));
   const { lab, settle, sh } = student;
   await settle(lab.ready);
-  await openLater(student, new Blob([new Uint8Array(savedCluster('a01ce7ec'))]), DAY_MS);
+  await openLater(student, new Blob([new Uint8Array(savedCluster('0.4.0'))]), DAY_MS);
   await sh(`printf 'FROM alpine\\nCOPY note /\\nCMD sleep 999' | docker build --push -t ada/note -f - .`);
   await sh('kubectl run note --image=ada/note && kubectl wait --for=condition=Ready pods --all');
   expect(await sh('kubectl exec note -- cat /note; kubectl exec curl -- echo runs')).toBe('kept\nruns\n');
   lab.close();
 });
 
-describe('a cluster that bad3f7c saved', () => {
+describe('a cluster that 0.1.0 saved', () => {
   it.each([
     ['400 days', 400 * DAY_MS],
     ['25 years', 2.5 * TEN_YEARS_MS],

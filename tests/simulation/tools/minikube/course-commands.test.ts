@@ -25,7 +25,7 @@ const NODES = `kubectl get nodes -o name | wc -l; kubectl config get-clusters | 
 kubectl config set-context jane --cluster=kubernetes --user=kubernetes-admin >/dev/null; kubectl --context jane get nodes -o name | wc -l
 kubectl config delete-context jane >/dev/null`;
 const BOTH = '2\nNAME\nkubernetes\nminikube\n2\n';
-/** What `minikube start` did to the kubeconfig in release 9e5ca02b8. */
+/** What `minikube start` did to the kubeconfig in version 0.5.0. */
 const RENAME = 'kubectl config set-context kubernetes-admin@kubernetes --cluster=minikube; kubectl config delete-cluster kubernetes';
 
 test.each([

@@ -97,6 +97,10 @@ const SESSION: readonly [line: string, output: string | RegExp][] = [
     `printf 'AllowUsers x\\nAllowUsers root\\nPermitRootLogin Yes\\n' | ssh a 'cat > /etc/ssh/sshd_config; systemctl restart ssh'; sleep 2; ssh a whoami; ssh y@a true`,
     /^root\n.*denied/,
   ],
+  [
+    `printf 'Port 2222\\nPort 2223\\nPort 22\\nPort 22\\n' | ssh a 'cat > /etc/ssh/sshd_config; systemctl restart ssh'; sleep 2; ssh a whoami; ssh -p 2223 a journalctl -u ssh`,
+    /^root\n[^]*Bind to port 2222 .*already in use.\n.*port 2223.\n.*port 22.\n/,
+  ],
   ["ssh a 'echo Port 99999 > /etc/ssh/sshd_config; sshd -t; sshd -p 23'", /line 1: .*\n.*doesn't support -p/],
   ['openssl s_client -connect a:22 -showcerts -tls1_2', /END CERTIFICATE-+\n---\nServer certificate\nsubject[^]*Protocol: TLSv1\.2/],
   ["ssh-keygen -qN '' -b 1024 -f rsa; ssh-keygen -lf rsa", /^1024 .*\(RSA\)/],

@@ -13,5 +13,7 @@ it.each([
   ['program: grpe', 'the lab lacks the program grpe, or that name is misspelled'],
   ['program: terraform', 'the lab lacks the program terraform'],
   ['program: docker run', 'the lab lacks the program docker run'],
+  ['program: redis-cli', 'the lab lacks the program redis-cli'],
+  ['program: helm-tpyo', 'the lab lacks the program helm-tpyo, or that name is misspelled'],
   ['program: kubectl-krew', 'the lab lacks the program kubectl-krew'],
 ])('"%s" is blamed on the lab alone only if the name is known', (gap, text) => expect(gapText(gap)).toBe(text));

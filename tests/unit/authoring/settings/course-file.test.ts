@@ -2,8 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCourse, type CourseError } from '#authoring';
-import { shapeKey } from '#lab';
-import { completeSpec, DEFAULT_SPEC } from '#spec';
+import { shapeKey, completeSpec, DEFAULT_SPEC } from '#spec';
 import { CURRENT, MINORS } from '#releases';
 import { planClusters } from '../../../../scripts/prepared/plan.ts';
 import { addonManifests } from '../../../../src/addons/manifests.ts';

@@ -171,3 +171,9 @@ test.each<[Files, string]>([
 ])('a site with only scenarios has a title without a hash (%#)', async (files, title) =>
   expect((await buildPages({ 'a/index.json': scenario('Pods'), ...files })).home).toContain(`<title>${title}</title>`),
 );
+
+test('without a checkout, course.yaml is named only as published', async () => {
+  const { output } = await buildPages({ 'a.md': '', 'course.yaml': 'title: Notes' });
+  expect(output).toMatch(/^Also published.*\n {2}course\.yaml$/m);
+  expect(output).not.toContain('Left out');
+});

@@ -116,11 +116,11 @@ function stateIn(name: Parameters<typeof storedCluster>[0]): State {
 }
 
 test.each<[string, () => State, string, string[], string[]]>([
-  ['9187f8c', () => stateIn('stored-9187f8c'), '1.33', UNNAMED_OLDEST, [...NAMED_OLDEST, ...MISTAKES]],
-  ['bad3f7c', () => stateIn('stored-bad3f7c'), '1.33', UNNAMED_OLDEST, [...NAMED_OLDEST, ...MISTAKES]],
-  ['c572a9f4', () => resumableCluster('c572a9f4').state, '1.35', MISTAKES, MISTAKES],
-  ['a01ce7ec', () => resumableCluster('a01ce7ec').state, '1.35', [], []],
-])('a cluster that commit %s stored, on the plain page and with its version named', async (_, read, kubernetesVersion, ...expected) => {
+  ['0.1.0-pre', () => stateIn('stored-0.1.0-pre'), '1.33', UNNAMED_OLDEST, [...NAMED_OLDEST, ...MISTAKES]],
+  ['0.1.0', () => stateIn('stored-0.1.0'), '1.33', UNNAMED_OLDEST, [...NAMED_OLDEST, ...MISTAKES]],
+  ['0.4.0-pre', () => resumableCluster('0.4.0-pre').state, '1.35', MISTAKES, MISTAKES],
+  ['0.4.0', () => resumableCluster('0.4.0').state, '1.35', [], []],
+])('a cluster that version %s stored, on the plain page and with its version named', async (_, read, kubernetesVersion, ...expected) => {
   const state = read();
   const seen = [];
   for (const spec of [PLAIN, { kubernetesVersion }]) {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { keyPairOf } from '#host';
 import { defaultConfig } from '../../../../src/control-plane/apiserver/config.ts';
-import { followServingCertificate, keyPairOf, selfSignedFiles } from '../../../../src/control-plane/apiserver/serving-certificate.ts';
+import { followServingCertificate, selfSignedFiles } from '../../../../src/control-plane/apiserver/serving-certificate.ts';
 import { selfSignedPem, startProcess } from './lab/process.ts';
 
 const [first, second] = [selfSignedPem('first'), selfSignedPem('second')];

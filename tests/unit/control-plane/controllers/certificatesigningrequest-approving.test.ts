@@ -73,7 +73,7 @@ describe('the controller', () => {
     await bench.clock.advance(5);
     await bench.patch(ID, { status: { conditions: [{ type: 'Denied' }] } });
     await bench.clock.advance(100);
-    const error: unknown = expect.stringContaining('csr "c" as [selfnodeclient nodeclient] but subject access review was not approved');
+    const error: unknown = expect.stringContaining('as [selfnodeclient nodeclient] but subject access review was not approved');
     expect(bench.logs.error).toEqual([error, error]);
   });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ConfigMap, Event, Node, Pod } from '#api';
 import { nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
-import { cluster, namespace } from './manager-bench.ts';
+import { cluster, namespace, ROOT_CA } from './manager-bench.ts';
 
 describe('kube-controller-manager', () => {
   it('gives every namespace its default ServiceAccount and the cluster CA, again when they are deleted', async () => {
@@ -13,7 +13,7 @@ describe('kube-controller-manager', () => {
       10_000,
       'both are there',
     );
-    expect(api.get<ConfigMap>('configmaps', 'default/kube-root-ca.crt')?.data).toEqual({ 'ca.crt': 'PEM\n' });
+    expect(api.get<ConfigMap>('configmaps', 'default/kube-root-ca.crt')?.data).toEqual({ 'ca.crt': ROOT_CA });
     api.put(namespace('team'));
     await simulation.until(() => api.get('serviceaccounts', 'team/default') !== undefined, 1_000, 'the new namespace has one');
     api.remove('serviceaccounts', 'team/default');

@@ -3,7 +3,9 @@ import type { Pod } from '#api';
 import { kubeControllerManager } from '#controllers';
 import type { Program } from '#host';
 import { fakeCluster, type FakeApi } from '../../kubernetes/client/fake-api.ts';
+import { selfSignedPem } from '../apiserver/lab/process.ts';
 
+export const ROOT_CA = selfSignedPem('kubernetes').certificate;
 const FLAGS = [
   '--leader-elect=true',
   '--root-ca-file=/ca.crt',
@@ -13,7 +15,7 @@ const FLAGS = [
   '--use-service-account-credentials=true',
 ];
 const withCa: Program = (process) => {
-  process.files.write('/ca.crt', 'PEM\n');
+  process.files.write('/ca.crt', ROOT_CA);
   return kubeControllerManager(process);
 };
 export const namespace = (name: string) => ({

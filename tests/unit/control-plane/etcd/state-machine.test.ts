@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import type { LogRequest } from '../../../../src/control-plane/etcd/requests.ts';

@@ -92,7 +92,7 @@ describe('kube-scheduler', () => {
     expect(simulation.nowMs - before).toBeCloseTo(2_000 + 10_000 + 5_000, -3);
   });
 
-  it('requests only its Lease while another scheduler holds it', async () => {
+  it('lists once, and then requests only its Lease while another scheduler holds it', async () => {
     const { simulation, api, start } = await fakeCluster('standby');
     api.put(nodeOf('a'));
     api.put(podOf('web'));
@@ -111,7 +111,9 @@ describe('kube-scheduler', () => {
     }
     expect(bound(api.get('pods', 'default/web'))).toBeUndefined();
     expect(api.requests.length).toBeGreaterThan(5);
-    expect([...new Set(api.requests)]).toEqual(['GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler']);
+    const lease = 'GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler';
+    expect(api.requests.slice(0, api.requests.indexOf(lease))).toContain('GET /api/v1/pods');
+    expect([...new Set(api.requests.slice(api.requests.indexOf(lease)))]).toEqual([lease]);
   });
 
   it('exits with 0 on SIGTERM', async () => {

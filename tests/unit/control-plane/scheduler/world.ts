@@ -28,7 +28,7 @@ export function profileOf(nodes: readonly NodeInfo[], more: object = {}, registr
     wallMs: () => Date.parse('2026-01-01T00:10:00Z'),
     nodes: () => nodes,
     services: storeOf(),
-    replicasets: storeOf(),
+    ownerSelectorOf: () => undefined,
     namespaces: storeOf({ metadata: { name: 'default', labels: { team: 'blue' } } }),
     budgets: storeOf(),
     nominated: () => [],

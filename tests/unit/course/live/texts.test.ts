@@ -3,8 +3,9 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { liveScript } from '../../../../scripts/live-script.mjs';
 import { liveWithTexts } from '../../../../src/authoring/site/add-course.ts';
-import de from '../../../../src/course/live/german.json';
-import { createTexts, LIVE_TEXTS } from '../../../../src/course/live/texts.ts';
+import { createTexts } from '../../../../src/course/live/texts.ts';
+import { translation as de } from '../../../../src/texts/de/live.ts';
+import { english } from '../../../../src/texts/en/live.ts';
 
 const FRENCH = { language: 'fr', texts: { fr: { run: 'Exécuter' } } };
 
@@ -19,13 +20,11 @@ test.each([
   expect([texts.language(), texts.get('run'), texts.get('stop')]).toEqual(expected);
 });
 
-test('German has every text', () => expect(Object.keys(de)).toEqual(Object.keys(LIVE_TEXTS)));
-
 test('the script stays under 20 KiB with all texts in another alphabet', async () => {
   const russian = `Выполнить|Выполнить снова|Остановить|Отмена|В очереди|Выполняется|Готово|Ошибка|Ожидаемая ошибка|Остановлено
     Заполните {0}|Открыть в редакторе|Перейти в лабораторию|Лаборатория Kubernetes|Лаборатория загружается…
     Не удалось загрузить лабораторию с {0}. Проверьте подключение.|Лаборатория не принимает команды с этой страницы: {0}
     Повторить|Закрыть`.split(/\||\n +/);
-  const texts = Object.fromEntries(Object.keys(LIVE_TEXTS).map((key, at) => [`live.${key}`, russian[at]!]));
+  const texts = Object.fromEntries(Object.keys(english).map((key, at) => [`live.${key}`, russian[at]!]));
   expect(gzipSync(liveWithTexts(await liveScript(), 'ru', texts)).length).toBeLessThan(20 * 1024);
 });

@@ -51,6 +51,22 @@ test('an outdated message and a list that hasn’t arrived give no diagnosis', (
   expect(latestProblem(factsOf({ RoleBinding, Role: [], ClusterRole: [] }))?.scene).toEqual({ show: 'access', binding: 'shop/read' });
 });
 
+test('a disk that its driver hasn’t attached is explained before there’s an Event', () => {
+  const waiting = {
+    ...pod('db', { nodeName: 'a', volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }),
+    status: { phase: 'Pending' },
+  };
+  const claim = { metadata: { name: 'data', namespace: 'shop' }, spec: { volumeName: 'disk' } };
+  const causeWith = (nodeName: string, attached: boolean) => {
+    const spec = { attacher: 'ebs.csi.aws.com', nodeName, source: { persistentVolumeName: 'disk' } };
+    const VolumeAttachment = [{ metadata: { name: 'csi-1' }, spec, status: { attached } }];
+    const facts = factsOf({ Pod: [waiting], Warning: [], PersistentVolumeClaim: [claim], VolumeAttachment });
+    return diagnoseSubject({ kind: 'pods', name: 'db', namespace: 'shop' }, facts)[0]?.cause;
+  };
+  expect(causeWith('a', false)).toBe('The driver `ebs.csi.aws.com` hasn’t attached the disk of the claim `data` yet.');
+  expect([causeWith('a', true), causeWith('b', true)]).toEqual([undefined, undefined]);
+});
+
 test('a pod of an earlier revision isn’t blamed', () => {
   const revised = (name: string, revision: string) => ({
     metadata: {

@@ -4,7 +4,7 @@ import type { Store } from '../../../../src/images/databases/data-directory.ts';
 import { sqlAnswers, type SqlData } from '../../../../src/images/databases/sql-server.ts';
 import type { SessionState } from '../../../../src/images/databases/sql-table.ts';
 
-/** A server's data in the format of release a01ce7ec, which had no table privileges. */
+/** A server's data in the format of version 0.4.0, which had no table privileges. */
 const OLD_DATA = `{
   "users": [{"name": "postgres", "password": "", "grants": ["*"]}, {"name": "app", "password": "", "grants": []}],
   "databases": [{"name": "shop", "owner": "postgres", "tables": [

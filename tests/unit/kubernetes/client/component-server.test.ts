@@ -12,7 +12,8 @@ const reviewer = {
 } as unknown as RestClient;
 
 test.each([
-  ['/healthz', '', 500, '[+]ping ok\n[-]leaderElection failed: reason withheld\nhealthz check failed\n'],
+  ['/livez', '', 200, 'ok'],
+  ['/readyz', '', 500, '[+]ping ok\n[-]sched-handler-sync failed: reason withheld\nreadyz check failed\n'],
   ['/metrics', '', 403, expect.stringContaining('system:anonymous')],
   ['/metrics', 'expired', 401, expect.stringContaining('Unauthorized')],
   ['/metrics', 'kim', 403, expect.stringContaining('cannot get path')],
@@ -21,8 +22,8 @@ test.each([
 ])('%s with the token "%s" returns %d', async (path, token, status, body) => {
   const { process, settled } = await clientCluster('component server');
   const { network, clock, telemetry } = process;
-  const checks = { ping: () => undefined, leaderElection: () => 'the Lease expired' };
-  await settled(serveComponent({ network, telemetry, port: 10259, reviewer, checks, flagz: 'v=2' }));
+  const readinessChecks = { 'sched-handler-sync': () => false };
+  await settled(serveComponent({ network, telemetry, port: 10259, reviewer, readinessChecks, flagz: 'v=2' }));
   const headers: HeaderPairs = token ? [['authorization', `Bearer ${token}`]] : [];
   const client = createHttpClient(network, clock, { address: '127.0.0.1', port: 10259 });
   const response = await settled(client.request({ method: 'GET', path, headers }));

@@ -1,11 +1,21 @@
 /** Every fault of the list: put in by its name, told in words, and ended by its own way out. */
-import type { Lab } from '#lab';
+import type { Lab, LabFault } from '#lab';
 import { faults, type FaultContext } from '#lab/faults';
 import { describe, expect, it } from 'vitest';
-import { linkFaultLabel } from '../../../../src/ui/model/fault-groups.ts';
+import { LOSS } from '../../../../src/lab/faults/lossy-links.ts';
+import { SKEW_DAYS } from '../../../../src/lab/faults/skew-clock.ts';
+import { SLOW } from '../../../../src/lab/faults/slow-links.ts';
+import { faultActions as german } from '../../../../src/texts/de/fault-actions.ts';
+import { english } from '../../../../src/texts/en/fault-actions.ts';
+import { dateFaultLabel, diskFaultLabel, linkFaultLabel } from '../../../../src/ui/model/fault-groups.ts';
 import { openFake } from '../fake-data-centre.ts';
 
 const WORKER = '10.0.0.41';
+
+function labelOf(present: LabFault): string | undefined {
+  if (present.kind === 'link') return linkFaultLabel(present.fault);
+  return present.kind === 'disk' ? diskFaultLabel(present.fault) : undefined;
+}
 
 describe('lab.faults', () => {
   it.each([
@@ -24,7 +34,7 @@ describe('lab.faults', () => {
     expect(dataCentre.told).toContain(told);
     const present = lab.faults.list();
     expect(present.length).toBeGreaterThan(0);
-    for (const each of present) expect(faults.flatMap((fault) => fault.describe?.(each)?.en ?? [])).toEqual([words]);
+    for (const each of present) expect(labelOf(each)).toBe(words);
     await lab.faults.end(name, { machine: 'worker-1' });
     expect(lab.faults.list()).toEqual([]);
   });
@@ -53,10 +63,21 @@ describe('lab.faults', () => {
 
 it('no two faults have the same name, and each says what it does', () => {
   expect(new Set(faults.map(({ name }) => name)).size).toBe(faults.length);
-  for (const { texts, remedy } of faults)
-    for (const { title, does } of [texts, ...(remedy ? [remedy.texts] : [])].flatMap(({ en, de }) => [en, de]))
-      expect(`${title} ${does}`).toMatch(/^[A-Z].+\.$/);
+  for (const { title, does } of [...Object.values(english), ...Object.values(german)]) expect(`${title} ${does}`).toMatch(/^[A-Z].+\.$/);
   expect(linkFaultLabel({ latencyMs: 300, loss: 0.3 })).toBe('+300 ms, 30% packet loss');
+});
+
+it.each([english, german])('the descriptions name the amounts that the faults use', (texts) => {
+  const amounts = (['slow-links', 'lossy-links', 'skew-clock'] as const).map((name) => Number(/\d+/.exec(texts[name].does)));
+  expect(amounts).toEqual([SLOW.latencyMs, LOSS * 100, SKEW_DAYS]);
+});
+
+it.each([
+  [400 * 86_400_000, 'clock 400 days ahead'],
+  [-86_400_000, 'clock 24 h behind'],
+  [1_500, 'clock 1500 ms ahead'],
+])('a skew of %d ms is labeled "%s"', (skewMs, label) => {
+  expect(dateFaultLabel([{ kind: 'clock', machine: 'worker-1', skewMs }], 'worker-1')).toBe(label);
 });
 
 describe('faults of machines and components', () => {
@@ -68,7 +89,7 @@ describe('faults of machines and components', () => {
       .map(named)
       .flatMap((fault) => [fault, ...(fault.remedy ? [fault.remedy] : [])])
       .filter((action) => action.isPossible({ machines: [], faults: [], ...target } as FaultContext))
-      .map(({ texts }) => texts.en.title);
+      .map(({ name }) => english[name].title);
 
   it.each([
     ['running', ['Kill', 'Stop', 'Freeze']],

@@ -4,9 +4,9 @@ import { allSteps, lessonOf, taskOf, type Lesson, type Task } from '#lessons';
 import { UNVERSIONED } from '#releases';
 import { EARLIER_FINGERPRINTS } from '../../../../src/lessons/content/earlier-fingerprints.ts';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
-import chapter from '../../../fixtures/old-data/8fb97c653-fingerprints.json';
-import later from '../../../fixtures/old-data/9e5ca02b8-fingerprints.json';
-import earlier from '../../../fixtures/old-data/a01ce7ec-fingerprints.json';
+import chapter from '../../../fixtures/old-data/1.0.0-fingerprints.json';
+import later from '../../../fixtures/old-data/0.5.0-fingerprints.json';
+import earlier from '../../../fixtures/old-data/0.4.0-fingerprints.json';
 import unversioned from './released-fingerprints.json';
 
 /** The IDs that a stored attempt refers to in one step. A task has a single step. */
@@ -60,12 +60,12 @@ this line into EARLIER_FINGERPRINTS in src/lessons/content/earlier-fingerprints.
 }
 
 describe.each([
-  ['lessons', 'a01ce7ec', earlier],
-  ['tasks', 'a01ce7ec', earlier],
-  ['lessons', '9e5ca02b8', later],
-  ['tasks', '9e5ca02b8', later],
-  ['lessons', '8fb97c653', { ...chapter, tasks: {} }],
-] as const)('the %s of %s', (kind, _commit, released) => {
+  ['lessons', '0.4.0', earlier],
+  ['tasks', '0.4.0', earlier],
+  ['lessons', '0.5.0', later],
+  ['tasks', '0.5.0', later],
+  ['lessons', '1.0.0', { ...chapter, tasks: {} }],
+] as const)('the %s of %s', (kind, _version, released) => {
   const read = kind === 'lessons' ? lessonOf : taskOf;
   const files: Readonly<Record<string, readonly ReleasedVariant[]>> = released[kind];
   const firstVariants: Readonly<Partial<Record<string, number>>> = unversioned[kind];

@@ -17,7 +17,7 @@ describe('the lessons of the lab', () => {
 
   it.each(['en', 'de'])('are listed with what their whole front matter says, in %s', async (language) => {
     for (const head of await lessonHeads(language)) {
-      const english = readLessonHead(await lessonFileText(head.id, 'en'), head.id);
+      const { ownPart: _ownPart, ...english } = readLessonHead(await lessonFileText(head.id, 'en'), head.id);
       expect(head).toEqual(language === 'en' ? english : translateHead(english, await lessonFileText(head.id, language), head.id));
     }
   });

@@ -10,6 +10,6 @@ it("traces the calls that start a pod with that pod's identity", async () => {
     ['PullImage', { 'container.image.name': 'app' }],
     ['RunPodSandbox', ofPod],
     ['CreateContainer', ofContainer],
-    ['StartContainer', ofContainer],
+    ['StartContainer', { ...ofContainer, 'k8s.container.restart_count': 0 }],
   ]);
 });

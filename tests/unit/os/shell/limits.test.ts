@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { FILE_SPACE_BYTES } from '#host';
 import { createWorkbench } from './workbench.ts';
 
-const NO_SPACE = 'No space left on device';
+const NO_SPACE = 'No space left on device (a machine in the lab holds at most 128 MiB of files)';
 const EXHAUSTED = 'bash: line 1: memory exhausted';
 const repeated = (text: string): string => `$(printf '%20000s' | tr ' ' '${text}')`;
 

@@ -1,6 +1,6 @@
 /** Regular expressions in every dialect. The expected results and error texts are those of Go, GNU's tools, PCRE2 and Oniguruma. */
 // @covers src/stdlib/patterns.ts
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PatternError, type Dialect, type PatternOptions } from '#stdlib';
 import { compilePattern, createRegexps } from '#stdlib/regexp';

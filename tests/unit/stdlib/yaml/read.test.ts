@@ -1,5 +1,5 @@
 // @covers src/stdlib/yaml/write.ts
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { NESTING_MAX } from '#stdlib';
 import { readYaml, readYamlDocuments, readYamlStrict, writeYaml, YamlError } from '#stdlib/yaml';

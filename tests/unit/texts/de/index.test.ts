@@ -1,7 +1,7 @@
 /** The German catalogs, against the English ones. The types ensure that no text is missing, but not that a text uses its arguments. */
 // @covers src/texts/catalogue.ts
 import { expect, test } from 'vitest';
-import { de } from '../../../../src/texts/de/index.ts';
+import { catalogue as de } from '../../../../src/texts/de/index.ts';
 import { parseMessage, placeholdersIn } from '../../../../src/texts/message-format.ts';
 import { deriveMessages } from '../../../../src/authoring/texts/derive-messages.ts';
 import { englishCatalogs } from '../../../../src/authoring/texts/english-texts.ts';

@@ -1,7 +1,7 @@
 /** The English catalogs. */
 import { expect, test } from 'vitest';
 import { checkTexts, englishTexts } from '#authoring/texts';
-import { de } from '../../../../src/texts/de/index.ts';
+import { catalogue as de } from '../../../../src/texts/de/index.ts';
 import { labelKey } from '../../../../src/texts/overlay.ts';
 import { deriveMessages } from '../../../../src/authoring/texts/derive-messages.ts';
 import { englishByPath, englishCatalogs, englishLabels } from '../../../../src/authoring/texts/english-texts.ts';
@@ -16,7 +16,10 @@ test('every text has a key, and those that cannot be derived are in written-mess
   const isBelow = (key: string, parent: string): boolean => `${key}.`.startsWith(`${parent}.`);
   expect(derived.filter(([key, message]) => message === undefined && !written.some((each) => isBelow(each, key)))).toEqual([]);
   expect(written.filter((each) => !derived.some(([key]) => isBelow(each, key)))).toEqual([]);
-  expect(Object.keys(de).filter((region) => !(region in catalogs))).toEqual([]);
+  expect(
+    Object.keys(de).filter((region) => !(region in catalogs)),
+    'the catalogs of labels',
+  ).toEqual(['faultActions', 'panelTitles']);
   expect(checkTexts(english)).toEqual({ texts: englishByPath(), errors: [], warnings: [] });
   expect(englishLabels().filter((label) => english[labelKey(label)] !== label)).toEqual([]);
 });

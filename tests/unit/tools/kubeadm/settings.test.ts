@@ -45,9 +45,9 @@ describe('kubeadm', () => {
   // Without its timeout, each command would outlast the minute that `run` allows.
   it.each([
     [
-      'init phase kubelet-start',
+      'init --skip-phases=preflight,certs,kubeconfig,etcd,control-plane,kubelet-start',
       document('InitConfiguration\ntimeouts: { kubeletHealthCheck: 3s }'),
-      'up to 3s\nerror: error execution phase',
+      'The kubelet is not healthy after 3s',
     ],
     ['init phase mark-control-plane', document('InitConfiguration\ntimeouts: { kubernetesAPICall: 2s }'), 'error execution phase'],
     [
@@ -72,7 +72,9 @@ describe('kubeadm', () => {
   it('prints an error without a prefix before 1.34', async () => {
     const { machine, run } = await controlPlane('1.33');
     machine.files.write('/config.yaml', document('InitConfiguration\ntimeouts: { kubeletHealthCheck: 3s }'));
-    expect((await run('init phase kubelet-start --config /config.yaml')).text).toContain('up to 3s\nerror execution phase');
+    expect(
+      (await run('init --skip-phases=preflight,certs,kubeconfig,etcd,control-plane,kubelet-start --config /config.yaml')).text,
+    ).toContain('\nerror execution phase wait-control-plane');
   });
 
   it('warns about the fields that have no effect, and only about those', async () => {

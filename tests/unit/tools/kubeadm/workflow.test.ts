@@ -90,7 +90,7 @@ describe('kubeadm', () => {
     ['init phase etcd local --dry-run --config /ignored.yaml', 'ClusterConfiguration.featureGates has no effect in the lab'],
     ['config validate --config /elsewhere.yaml', 'ok'],
     ['config images list -o json', '"kind": "Images"'],
-    ['version --v=5', '--v has no effect in the lab'],
+    ['version --vmodule=token=5', '--vmodule has no effect in the lab'],
     ['config images list --image-repository example.com', 'example.com/coredns:'],
   ])('%s changes no file', async (line, said) => {
     const { code, text } = await unchangedBy(line!);

@@ -147,7 +147,7 @@ test.each([
   ['limited · Degraded', [withPart(1, 'kube-scheduler', { state: 'stopped' })], { hidesCause: true }],
   ['ok · Healthy', [standby, withPart(2, 'kube-scheduler', { leader: true })], {}],
   ['ok · Healthy', [standby], { leases: [FOREIGN] }],
-  ['waits · Resuming', [standby], { isResuming: true }],
+  ['waits · Loading', [standby], { isResuming: true }],
 ])('says "%s" about the active components (%#)', (expected, machines, more) =>
   expect(told(machines, { isNeutral: true, ...more })).toBe(expected),
 );

@@ -1,7 +1,14 @@
 // @covers src/texts/en/story.ts
 import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
-import { followFailover, leadershipOf, stepText, type FailoverStory, type Leadership } from '../../../../src/ui/model/failover-story.ts';
+import {
+  electedNoLaterThan,
+  followFailover,
+  leadershipOf,
+  stepText,
+  type FailoverStory,
+  type Leadership,
+} from '../../../../src/ui/model/failover-story.ts';
 import { machine, type Seen } from './failover-fixtures.ts';
 
 const all = ['a', 'b', 'c'];
@@ -60,6 +67,16 @@ describe('the story of a lost leader', () => {
     ]);
     expect(textsOf(story).at(-1)).toContain('c is elected leader for term 5, 1.3\u00a0s after the failure. 2 of 3 members form a quorum');
     expect(textsOf(story)[0]).toContain('their election timeout, between 0.25 and 0.5\u00a0s');
+  });
+
+  test('says so if the first candidate does not win', () => {
+    const story = watch([
+      [0, before],
+      [1_000, lost],
+      [2_100, { ...lost, b: { role: 'candidate', term: 5 } }],
+      [2_300, led],
+    ]);
+    expect(textsOf(story).at(-2)).toBe("b hasn't won, and the election timeout has expired on c too.");
   });
 
   test('tells of leases taken over, of the node, and of the way back until it is over', () => {
@@ -164,4 +181,12 @@ describe('the story of a lost leader', () => {
     ]);
     expect(story).toMatchObject({ lost: { machine: 'c', term: 5 }, phase: 'waiting' });
   });
+});
+
+test.each([
+  [1_100, 1_000, 1_000],
+  [1_100, 1_400, 1_100],
+  [1_100, Infinity, 1_100],
+])('an election heard of after %d ms, with a write after %d ms, is shown at %d ms', (heardMs, writtenMs, shownMs) => {
+  expect(electedNoLaterThan(['elected', 'a', 3, heardMs, 2, 3], writtenMs)).toEqual(['elected', 'a', 3, shownMs, 2, 3]);
 });

@@ -1,5 +1,5 @@
 /** Generates scheduled pods with any mix of init containers, sidecars, states, requests and overhead. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Container, ContainerState, ContainerStatus, Pod } from '#api';
 
 const requests = fc.record(

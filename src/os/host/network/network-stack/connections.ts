@@ -1,4 +1,5 @@
 /** Tracks a machine's established connections, delivers their packets, and detects dead peers with keep-alives. */
+import { invariant } from '#stdlib';
 import { createConnectionEnd, type ConnectionEnd } from '../connection-end.ts';
 import { IntegerMap } from '../../machine/integer-map.ts';
 import type { ProcessScope, ScopeOwner } from '../../machine/process-scope.ts';
@@ -69,24 +70,6 @@ export interface ConnectionsOptions {
   readonly filter: PacketFilter;
 }
 
-/** A machine's table of connection ends. */
-export interface Connections {
-  /** Returns an unused connection end ID. */
-  newId(): EndId;
-  establish(connection: NewConnection): ConnectionEnd;
-  /** Delivers a packet, or returns false if it matches no connection with that machine. */
-  deliver(machine: Address | undefined, packet: ConnectionPacket): boolean;
-  /** Resends the stalled packets. Call it when rules, routes or addresses have changed. */
-  retransmit(): void;
-  /** Resets every connection of a namespace. */
-  resetAll(namespace: string): void;
-  /** Resets both ends of the connections through a relay: all of them, or only those to `backend`. */
-  resetThrough(gate: Gate, backend?: Address): void;
-  /** This machine's ends of all connections, in the order they were begun. */
-  list(): readonly EstablishedConnection[];
-  readonly count: number;
-}
-
 interface TrackedConnection {
   readonly end: ConnectionEnd;
   readonly scope: ProcessScope;
@@ -104,6 +87,11 @@ const isFrozen = ({ scope }: TrackedConnection): boolean => scope.state === 'sto
 /** Whether a connection can fail although both of its ends exist. */
 const isRemote = ({ machine, relay, path }: TrackedConnection): boolean =>
   machine !== undefined || relay !== undefined || path.holder !== undefined;
+
+/** Whether the sweep has to check a connection. */
+const isSwept = (tracked: TrackedConnection): boolean => isRemote(tracked) || tracked.keepAlive !== undefined;
+
+const hasUserTimeout = (tracked: TrackedConnection): boolean => isRemote(tracked) && tracked.userTimeoutMs !== Infinity;
 
 /**
  * Whether a load balancer's idle timeout has passed. If it's longer than the keep-alive interval, HTTP/2's pings prevent it. So do the
@@ -130,185 +118,240 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket): void {
   }
 }
 
-export function createConnections({ queue, timers, random, transmit, routing, filter }: ConnectionsOptions): Connections {
-  const ends = new IntegerMap<TrackedConnection>();
-  let nextEnd: EndId = 1 + random.below(0x7fff_ffff);
-  let sweptEnds = 0;
-  let endsWithUserTimeout = 0;
-  let sweeping = false;
+/**
+ * A machine's table of connection ends. Its invariants:
+ *
+ * - No two ends have the same ID. `establish` checks that.
+ * - `#sweptEnds` and `#endsWithUserTimeout` count the ends for which `isSwept` and `hasUserTimeout` hold. Neither property changes in an
+ *   end's life. Each sweep counts them again.
+ */
+export class Connections {
+  readonly #queue: RunQueue;
+  readonly #timers: TimerHeap;
+  readonly #transmit: Transmit;
+  readonly #routing: Routing;
+  readonly #filter: PacketFilter;
+  readonly #ends = new IntegerMap<TrackedConnection>();
   /** The connections whose frozen process has been pinged. */
-  const owingPong = new WeakSet<TrackedConnection>();
+  readonly #owingPong = new WeakSet<TrackedConnection>();
   /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
-  const stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
-  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean =>
-    (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) ||
-    passesRules(tracked, direction, packet);
-  const passesRules = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
-    const fate = packetOutcome(routing, filter, tracked.path, direction, packet.t === 'data' ? packet.message : '');
-    if (fate === 'pass' && !stalled.get(tracked)?.[direction].length) return true;
-    if (fate === 'reset') queue.enqueue(() => resetSender(tracked, direction));
+  readonly #stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
+  #nextId: EndId;
+  #sweptEnds = 0;
+  #endsWithUserTimeout = 0;
+  #isSweepScheduled = false;
+
+  constructor({ queue, timers, random, transmit, routing, filter }: ConnectionsOptions) {
+    this.#queue = queue;
+    this.#timers = timers;
+    this.#transmit = transmit;
+    this.#routing = routing;
+    this.#filter = filter;
+    this.#nextId = 1 + random.below(0x7fff_ffff);
+  }
+
+  get count(): number {
+    return this.#ends.size;
+  }
+
+  /** Returns an unused connection end ID. */
+  newId(): EndId {
+    return this.#nextId++;
+  }
+
+  establish(connection: NewConnection): ConnectionEnd {
+    const { id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs = Infinity, keepAlive, relay, path } = connection;
+    invariant(!this.#ends.has(id), 'no two connection ends have the same ID');
+    const end = createConnectionEnd({
+      id,
+      remoteId,
+      peer,
+      localAddress: local.address,
+      localPort: local.port,
+      scope,
+      transmit: (packet) => {
+        if (packet.t === 'data') end.unansweredSinceMs ??= this.#timers.nowMs;
+        this.#send(tracked, packet);
+      },
+      nowMs: this.#timers.nowMs,
+      onGone: () => {
+        relay?.session?.end('closed');
+        if (this.#ends.delete(id)) this.#addToCounts(tracked, -1);
+      },
+    });
+    const tracked: TrackedConnection = { end, scope, remoteId, machine, namespace, userTimeoutMs, keepAlive, relay, path };
+    this.#ends.set(id, tracked);
+    this.#addToCounts(tracked, 1);
+    this.#maybeSweep();
+    return end;
+  }
+
+  /** Delivers a packet, or returns false if it matches no connection with that machine. */
+  deliver(machine: Address | undefined, packet: ConnectionPacket): boolean {
+    const tracked = this.#ends.get(packet.to);
+    if (!tracked || tracked.machine !== machine) return false;
+    if (tracked.relay && !tracked.relay.gate.isOpen) {
+      tracked.relay.gate.hold(() => this.deliver(machine, packet));
+      return true;
+    }
+    if (!this.#passes(tracked, 'in', packet)) return true;
+    tracked.end.unansweredSinceMs = undefined;
+    if (!tracked.keepAlive || !('isFrozen' in packet)) {
+      tracked.end.lastReceivedMs = this.#timers.nowMs;
+      tracked.end.pingedMs = undefined;
+    }
+    if (packet.t === 'ping') this.#answerPing(tracked, packet.from);
+    else feed(tracked.end, packet);
+    return true;
+  }
+
+  /** Resends the stalled packets. Call it when rules, routes or addresses have changed. */
+  retransmit(): void {
+    for (const [tracked, packets] of [...this.#stalled]) {
+      this.#stalled.delete(tracked);
+      for (const packet of packets.out) this.#send(tracked, packet);
+      for (const packet of packets.in) this.deliver(tracked.machine, packet);
+    }
+    for (const tracked of this.#ends.values()) {
+      const awaitsAnswer = tracked.end.unansweredSinceMs !== undefined || tracked.end.pingedMs !== undefined;
+      if (awaitsAnswer && hasMoved(this.#routing, tracked.path)) this.#resetSender(tracked, 'out');
+    }
+  }
+
+  /** Resets both ends of the connections through a relay: all of them, or only those to `backend`. */
+  resetThrough(gate: Gate, backend?: Address): void {
+    for (const tracked of this.#ends.values()) if (isRelayedBy(tracked.relay, gate, backend)) this.#resetSender(tracked, 'in');
+  }
+
+  /** Resets every connection of a namespace. */
+  resetAll(namespace: string): void {
+    for (const tracked of this.#ends.values()) if (tracked.namespace === namespace) tracked.end.connection.reset();
+  }
+
+  /** This machine's ends of all connections, in the order they were begun. */
+  list(): readonly EstablishedConnection[] {
+    return this.#ends.values().map(({ scope: { owner }, end: { connection, unread } }) => ({
+      localAddress: connection.localAddress,
+      localPort: connection.localPort,
+      peer: connection.peer,
+      owner,
+      unread,
+    }));
+  }
+
+  #addToCounts(tracked: TrackedConnection, change: 1 | -1): void {
+    if (isSwept(tracked)) this.#sweptEnds += change;
+    if (hasUserTimeout(tracked)) this.#endsWithUserTimeout += change;
+  }
+
+  #checkCounts(connections: readonly TrackedConnection[]): void {
+    invariant(connections.filter(isSwept).length === this.#sweptEnds, 'the swept ends are counted');
+    invariant(connections.filter(hasUserTimeout).length === this.#endsWithUserTimeout, 'the ends with a user timeout are counted');
+  }
+
+  #passes(tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean {
+    const isUnhindered = this.#stalled.size === 0 && tracked.path.holder === undefined;
+    const hasNoRules = !this.#filter.isActive() && !this.#routing.isEdited();
+    return (isUnhindered && hasNoRules) || this.#passesRules(tracked, direction, packet);
+  }
+
+  #passesRules(tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean {
+    const fate = packetOutcome(this.#routing, this.#filter, tracked.path, direction, packet.t === 'data' ? packet.message : '');
+    if (fate === 'pass' && !this.#stalled.get(tracked)?.[direction].length) return true;
+    if (fate === 'reset') this.#queue.enqueue(() => this.#resetSender(tracked, direction));
     else {
-      if (!stalled.has(tracked)) stalled.set(tracked, { in: [], out: [] });
-      stalled.get(tracked)![direction].push(packet);
+      if (!this.#stalled.has(tracked)) this.#stalled.set(tracked, { in: [], out: [] });
+      this.#stalled.get(tracked)![direction].push(packet);
     }
     return false;
-  };
+  }
+
   /**
    * Handles a packet that was rejected with a TCP reset: it fails this end, and resets the sender. For an outgoing packet, a remote peer
    * finds out only when it next sends.
    */
-  const resetSender = ({ end, machine, remoteId }: TrackedConnection, direction: Direction): void => {
-    if (direction === 'in' || machine === undefined) transmit(machine, { t: 'reset', to: remoteId });
+  #resetSender({ end, machine, remoteId }: TrackedConnection, direction: Direction): void {
+    if (direction === 'in' || machine === undefined) this.#transmit(machine, { t: 'reset', to: remoteId });
     end.fail(connectionReset());
-  };
-  const send = (tracked: TrackedConnection, packet: ConnectionPacket): void => {
+  }
+
+  #send(tracked: TrackedConnection, packet: ConnectionPacket): void {
     const { machine, relay } = tracked;
-    if (!passes(tracked, 'out', packet)) return;
-    if (relay && !relay.gate.isOpen) relay.gate.hold(() => transmit(machine, packet));
-    else transmit(machine, packet);
-  };
-  const sweepIntervalMs = (): number => (endsWithUserTimeout > 0 ? USER_TIMEOUT_SWEEP_MS : KEEP_ALIVE_SWEEP_MS);
-  const maybeSweep = (withinMs = Infinity): void => {
-    if (sweeping || sweptEnds === 0) return;
-    sweeping = true;
-    timers.set(Math.min(withinMs, sweepIntervalMs()), () => queue.enqueue(sweep));
-  };
-  const ping = (tracked: TrackedConnection): void =>
-    send(tracked, { t: 'ping', to: tracked.remoteId, from: tracked.end.id, ...(isFrozen(tracked) && { isFrozen: true }) });
+    if (!this.#passes(tracked, 'out', packet)) return;
+    if (relay && !relay.gate.isOpen) relay.gate.hold(() => this.#transmit(machine, packet));
+    else this.#transmit(machine, packet);
+  }
+
+  #sweepIntervalMs(): number {
+    return this.#endsWithUserTimeout > 0 ? USER_TIMEOUT_SWEEP_MS : KEEP_ALIVE_SWEEP_MS;
+  }
+
+  #maybeSweep(withinMs = Infinity): void {
+    if (this.#isSweepScheduled || this.#sweptEnds === 0) return;
+    this.#isSweepScheduled = true;
+    this.#timers.set(Math.min(withinMs, this.#sweepIntervalMs()), () => this.#queue.enqueue(() => this.#sweep()));
+  }
+
+  #ping(tracked: TrackedConnection): void {
+    this.#send(tracked, { t: 'ping', to: tracked.remoteId, from: tracked.end.id, ...(isFrozen(tracked) && { isFrozen: true }) });
+  }
+
   /** The kernel answers at once, and a frozen process when it's resumed. */
-  const answerPing = (tracked: TrackedConnection, to: EndId): void => {
-    if (!isFrozen(tracked)) return send(tracked, { t: 'pong', to });
-    send(tracked, { t: 'pong', to, isFrozen: true });
-    if (owingPong.has(tracked)) return;
-    owingPong.add(tracked);
+  #answerPing(tracked: TrackedConnection, to: EndId): void {
+    if (!isFrozen(tracked)) return this.#send(tracked, { t: 'pong', to });
+    this.#send(tracked, { t: 'pong', to, isFrozen: true });
+    if (this.#owingPong.has(tracked)) return;
+    this.#owingPong.add(tracked);
     tracked.scope.deliver(() => {
-      owingPong.delete(tracked);
-      if (ends.has(tracked.end.id)) send(tracked, { t: 'pong', to });
+      this.#owingPong.delete(tracked);
+      if (this.#ends.has(tracked.end.id)) this.#send(tracked, { t: 'pong', to });
     });
-  };
+  }
+
   /** Pings a silent peer, or gives up on it. Returns the time that an earlier ping has left, or else Infinity. */
-  const checkKeepAlive = (tracked: TrackedConnection): number => {
+  #checkKeepAlive(tracked: TrackedConnection): number {
     const { end, remoteId, keepAlive } = tracked;
     const { idleMs, timeoutMs, problem } = keepAlive ?? TCP_KEEP_ALIVE;
     if (end.pingedMs !== undefined) {
-      const leftMs = Math.round(end.pingedMs + timeoutMs - timers.nowMs);
+      const leftMs = Math.round(end.pingedMs + timeoutMs - this.#timers.nowMs);
       if (leftMs > 0) return leftMs;
-      if (keepAlive) send(tracked, { t: 'reset', to: remoteId });
+      if (keepAlive) this.#send(tracked, { t: 'reset', to: remoteId });
       end.fail(new NetworkError('ETIMEDOUT', problem, keepAlive ? 'unanswered-ping' : 'read'));
-    } else if (timers.nowMs - end.lastReceivedMs >= idleMs) {
+    } else if (this.#timers.nowMs - end.lastReceivedMs >= idleMs) {
       // The timeout counts from when the ping was due, unless the machine itself has been frozen since.
-      const dueMs = Math.max(end.lastReceivedMs + idleMs, timers.nowMs - sweepIntervalMs());
-      const localPeer = isRemote(tracked) ? undefined : ends.get(remoteId);
+      const dueMs = Math.max(end.lastReceivedMs + idleMs, this.#timers.nowMs - this.#sweepIntervalMs());
+      const localPeer = isRemote(tracked) ? undefined : this.#ends.get(remoteId);
       // A running process on this machine would answer, so save the packets.
       if (localPeer && !isFrozen(localPeer)) end.lastReceivedMs = dueMs;
       else {
         end.pingedMs = dueMs;
-        ping(tracked);
+        this.#ping(tracked);
       }
     }
     return Infinity;
-  };
-  const sweep = (): void => {
-    sweeping = false;
-    for (const tracked of stalled.keys())
-      if (!ends.has(tracked.end.id) && timers.nowMs - tracked.end.lastReceivedMs > ORPHAN_MS) stalled.delete(tracked);
+  }
+
+  #sweep(): void {
+    this.#isSweepScheduled = false;
+    for (const tracked of this.#stalled.keys())
+      if (!this.#ends.has(tracked.end.id) && this.#timers.nowMs - tracked.end.lastReceivedMs > ORPHAN_MS) this.#stalled.delete(tracked);
     let nextMs = Infinity;
-    for (const tracked of ends.values()) {
+    const connections = this.#ends.values();
+    this.#checkCounts(connections);
+    for (const tracked of connections) {
+      if (!isSwept(tracked)) continue;
       const { end, userTimeoutMs, relay } = tracked;
-      const isLocal = !isRemote(tracked);
-      if (isLocal && !tracked.keepAlive) continue;
-      const unansweredMs = isLocal ? 0 : timers.nowMs - (end.unansweredSinceMs ?? timers.nowMs);
-      if (isIdleAtRelay(tracked, timers.nowMs - end.lastReceivedMs)) {
+      const unansweredMs = isRemote(tracked) ? this.#timers.nowMs - (end.unansweredSinceMs ?? this.#timers.nowMs) : 0;
+      if (isIdleAtRelay(tracked, this.#timers.nowMs - end.lastReceivedMs)) {
         relay?.session?.end('idle');
-        resetSender(tracked, 'in');
+        this.#resetSender(tracked, 'in');
       } else if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', TCP_KEEP_ALIVE.problem, 'read'));
       else {
         // The simulated TCP has no ACKs, so a ping checks that the other machine is still reachable.
-        if (unansweredMs > 0 && userTimeoutMs !== Infinity) ping(tracked);
-        nextMs = Math.min(nextMs, checkKeepAlive(tracked));
+        if (unansweredMs > 0 && userTimeoutMs !== Infinity) this.#ping(tracked);
+        nextMs = Math.min(nextMs, this.#checkKeepAlive(tracked));
       }
     }
-    maybeSweep(nextMs);
-  };
-  const deliver = (machine: Address | undefined, packet: ConnectionPacket): boolean => {
-    const tracked = ends.get(packet.to);
-    if (!tracked || tracked.machine !== machine) return false;
-    if (tracked.relay && !tracked.relay.gate.isOpen) {
-      tracked.relay.gate.hold(() => deliver(machine, packet));
-      return true;
-    }
-    if (!passes(tracked, 'in', packet)) return true;
-    tracked.end.unansweredSinceMs = undefined;
-    if (!tracked.keepAlive || !('isFrozen' in packet)) {
-      tracked.end.lastReceivedMs = timers.nowMs;
-      tracked.end.pingedMs = undefined;
-    }
-    if (packet.t === 'ping') answerPing(tracked, packet.from);
-    else feed(tracked.end, packet);
-    return true;
-  };
-  return {
-    newId: () => nextEnd++,
-    establish({ id, remoteId, machine, scope, local, peer, namespace, userTimeoutMs = Infinity, keepAlive, relay, path }) {
-      const end = createConnectionEnd({
-        id,
-        remoteId,
-        peer,
-        localAddress: local.address,
-        localPort: local.port,
-        scope,
-        transmit: (packet) => {
-          if (packet.t === 'data') end.unansweredSinceMs ??= timers.nowMs;
-          send(tracked, packet);
-        },
-        nowMs: timers.nowMs,
-        onGone: () => {
-          relay?.session?.end('closed');
-          if (!ends.delete(id) || !isSwept) return;
-          sweptEnds--;
-          if (isBounded) endsWithUserTimeout--;
-        },
-      });
-      const tracked: TrackedConnection = { end, scope, remoteId, machine, namespace, userTimeoutMs, keepAlive, relay, path };
-      const isSwept = isRemote(tracked) || keepAlive !== undefined;
-      const isBounded = isRemote(tracked) && userTimeoutMs !== Infinity;
-      ends.set(id, tracked);
-      if (isSwept) sweptEnds++;
-      if (isBounded) endsWithUserTimeout++;
-      maybeSweep();
-      return end;
-    },
-    deliver,
-    retransmit() {
-      for (const [tracked, packets] of [...stalled]) {
-        stalled.delete(tracked);
-        for (const packet of packets.out) send(tracked, packet);
-        for (const packet of packets.in) deliver(tracked.machine, packet);
-      }
-      for (const tracked of ends.values())
-        if ((tracked.end.unansweredSinceMs ?? tracked.end.pingedMs) !== undefined && hasMoved(routing, tracked.path))
-          resetSender(tracked, 'out');
-    },
-    resetThrough(gate, backend) {
-      for (const { end, machine, remoteId, relay } of ends.values()) {
-        if (!isRelayedBy(relay, gate, backend)) continue;
-        transmit(machine, { t: 'reset', to: remoteId });
-        end.fail(connectionReset());
-      }
-    },
-    resetAll(namespace) {
-      for (const tracked of ends.values()) if (tracked.namespace === namespace) tracked.end.connection.reset();
-    },
-    list: () =>
-      Array.from(ends.values(), ({ scope: { owner }, end: { connection, unread } }) => ({
-        localAddress: connection.localAddress,
-        localPort: connection.localPort,
-        peer: connection.peer,
-        owner,
-        unread,
-      })),
-    get count() {
-      return ends.size;
-    },
-  };
+    this.#maybeSweep(nextMs);
+  }
 }

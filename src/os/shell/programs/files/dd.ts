@@ -1,5 +1,5 @@
 /** dd: copies blocks; if, of, bs, ibs, obs, count, skip, seek, conv (notrunc, ucase, lcase, sync, noerror, fsync), status. */
-import { demandOrFillSpace, demandSpace, DiskError, FileError, type Program } from '#host';
+import { demandOrFillSpace, demandSpace, DiskError, FileError, type Program, spaceLimitError } from '#host';
 import { binaryString, bytesOfBinaryString, concatBytes } from '#stdlib';
 import { INPUT_MAX_BYTES } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
@@ -224,7 +224,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
       end += fitting.length;
       if (fitting.length === block.length) return Promise.resolve();
       finish();
-      return Promise.reject(new FileError('ENOSPC', path));
+      return Promise.reject(spaceLimitError(path));
     },
   };
 }

@@ -37,7 +37,7 @@
 </script>
 
 {#snippet status()}
-  <span class="fine-print" class:failed={outcome === 'failed'} role="status">{outcome && texts.states[outcome]}</span>
+  <span class={['fine-print', { failed: outcome === 'failed' }]} role="status">{outcome && texts.states[outcome]}</span>
 {/snippet}
 
 {#snippet button()}
@@ -48,9 +48,9 @@
 {/snippet}
 
 {#if code.isInline}
-  <code {id}>{text}</code>{#if isUsable}<span class="inline" lang={activeLanguage()} data-run={outcome ?? 'idle'}
-      >{@render button()}{@render status()}</span
-    >{/if}
+  <code {id}>{text}</code>{#if isUsable}<span class="inline" lang={activeLanguage()} data-run={outcome ?? 'idle'}>
+      {@render button()}{@render status()}
+    </span>{/if}
 {:else}
   <div style:--bar="{barPx}px" class="block" data-run={outcome ?? 'idle'}>
     <div class="text flex-column" lang={activeLanguage()}><CommandText {id} {text} /></div>

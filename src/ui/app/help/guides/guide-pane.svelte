@@ -35,7 +35,7 @@
   }
 </script>
 
-<section class="guide flex-column" class:lesson-pane={isColumn} class:fill={!isColumn} aria-label={frameTexts().views.guide} data-pane>
+<section class={['guide flex-column', { 'lesson-pane': isColumn, fill: !isColumn }]} aria-label={frameTexts().views.guide} data-pane>
   <div class="guide-head flex-row">
     {#if !startup.elsewhere}<Button variant="quiet" onclick={showAll}><Icon name="ChevronLeft" /> {texts.title}</Button>{/if}
     {#if guide}

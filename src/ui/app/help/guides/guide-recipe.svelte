@@ -49,9 +49,9 @@
     {#if mayCreate && !isMatching && recipe.query !== '?'}{texts.insteadOfUrl}{/if}
   </p>
   {#if mayCreate}
-    <Button variant={!isMatching && !isConfirming && 'primary'} disabled={!lab.lab} onclick={() => (isConfirming = true)}
-      >{isMatching ? texts.again : texts.create}</Button
-    >
+    <Button variant={!isMatching && !isConfirming && 'primary'} disabled={!lab.lab} onclick={() => (isConfirming = true)}>
+      {isMatching ? texts.again : texts.create}
+    </Button>
     {#if isConfirming}<Confirm question={texts.deletes} action={panelTexts().newCluster.confirm} onAnswer={answer} />{/if}
   {/if}
 </div>

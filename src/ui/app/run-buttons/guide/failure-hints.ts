@@ -18,8 +18,9 @@ const escaped = (path: string): string => path.replace(/[^\p{L}\d_~./-]/gu, '\\$
  */
 async function directoryWith({ lab: { lab } }: Views, path: string): Promise<string | undefined> {
   if (!lab) return undefined;
-  const samples = (await internalsOf(lab).sampleFolders()).map((folder) => `./${baseName(folder)}/${path}`);
   const { stdout } = await lab.run(searchForFile(path), { session: 'file-hints' });
+  if (stdout === '') return undefined;
+  const samples = (await internalsOf(lab).sampleFolders()).map((folder) => `./${baseName(folder)}/${path}`);
   const found = stdout.split('\n').find((file) => !samples.includes(file));
   return found ? `~${found.slice(1, -path.length - 1)}` : undefined;
 }

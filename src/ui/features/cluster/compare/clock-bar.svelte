@@ -1,4 +1,4 @@
-<!-- The time bar for the compared clusters. They share a clock, so it only has to control one of them. -->
+<!-- The time controls for the compared clusters. They share a clock, so it only has to control one of them. -->
 <script lang="ts">
   import { compareTexts } from '#texts/en/compare.ts';
   import { timeTexts } from '#texts/en/time.ts';
@@ -39,9 +39,9 @@
   >
     {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
   </select>
-  {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"
-      >{texts.really(rateText(view.clock.status.trueRate))}</small
-    >{/if}
+  {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft">
+      {texts.really(rateText(view.clock.status.trueRate))}
+    </small>{/if}
   <ol class="plain-list fine-print" aria-label={compareTexts().time.marks}>
     {#each comparison.marks.toReversed() as mark (mark)}<li class="truncated">{clockText(mark.wallMs)} {mark.text()}</li>{/each}
   </ol>

@@ -12,7 +12,7 @@ import type { Fork } from '../../../state/comparing.svelte.ts';
 import { pairLabels, PAIRS, type Pair } from './shapes.ts';
 import { Side, type Verdict } from './side.svelte.ts';
 
-/** An event on the time bar. `text` is a function so that it follows language changes. */
+/** An event on the timeline. `text` is a function so that it follows language changes. */
 interface Mark {
   readonly wallMs: number;
   readonly text: () => string;
@@ -117,7 +117,7 @@ export class Comparison {
     await this.attempt(() => Promise.all(this.sides.map((side) => side.run(line))));
   }
 
-  /** Records a change in one cluster's health on the time bar. */
+  /** Records a change in one cluster's health on the timeline. */
   markVerdict(at: number, verdict: Verdict): void {
     this.#mark(() => this.#brief(at, verdict));
   }

@@ -17,7 +17,7 @@
   const disabledReason = $derived.by(() => {
     if (parameters.readonly || !openLab) return choice.readonly;
     // Disable the comparison while the user's own cluster is booting. A booting cluster ignores the clock rate, so it can't be paused.
-    return lab.phase === 'starting' || lab.phase === 'booting' ? choice.ownBoots : undefined;
+    return lab.isStarting ? choice.ownBoots : undefined;
   });
 
   function startOrEnd(): void {
@@ -43,9 +43,9 @@
     <Button variant="primary" disabled={!isRunning} onclick={() => comparison.runOnBoth()}>{switches.ask}</Button>
   {/if}
   <!-- Start and End share one button, so that it keeps the keyboard focus. -->
-  <Button variant={isChoosing && 'primary'} disabled={isChoosing && disabledReason !== undefined} onclick={startOrEnd}
-    >{isChoosing ? choice.start : switches.end}</Button
-  >
+  <Button variant={isChoosing && 'primary'} disabled={isChoosing && disabledReason !== undefined} onclick={startOrEnd}>
+    {isChoosing ? choice.start : switches.end}
+  </Button>
   {#if isRunning}<b>{comparison.briefs.join(' · ')}</b>{/if}
 </div>
 

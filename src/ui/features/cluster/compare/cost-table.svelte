@@ -10,22 +10,22 @@
 </script>
 
 {#snippet cell(at: 0 | 1, loss?: Loss)}
-  {@const { planes, hosts, steering } = machinesOf(shapes[at])}
-  {@const scenario = loss && casesOf(shapes[at])[loss]}
+  {const { planes, hosts, steering } = $derived(machinesOf(shapes[at]))}
+  {const scenario = $derived(loss && casesOf(shapes[at])[loss])}
   <td>
-    <div class:left={at === 0}>
+    <div class={{ left: at === 0 }}>
       <span class="machines" aria-hidden="true">
         {#each hosts.length > 0 ? [planes, hosts] : [planes] as row (row[0])}
-          <span
-            >{#each row as name (name)}<i class:lost={scenario?.lost.includes(name)}></i>{/each}</span
-          >
+          <span>
+            {#each row as name (name)}<i class={{ lost: scenario?.lost.includes(name) }}></i>{/each}
+          </span>
         {/each}
       </span>
       {#if scenario}
-        <span
-          ><span class={scenario.isSurvived ? 'yes' : 'no'} aria-hidden="true"><Icon name={scenario.isSurvived ? 'Check' : 'X'} /></span>
-          {texts.outcomes[scenario.outcome]}</span
-        >
+        <span>
+          <span class={scenario.isSurvived ? 'yes' : 'no'} aria-hidden="true"><Icon name={scenario.isSurvived ? 'Check' : 'X'} /></span>
+          {texts.outcomes[scenario.outcome]}
+        </span>
       {:else}<b>{steering.length}</b>{/if}
     </div>
   </td>

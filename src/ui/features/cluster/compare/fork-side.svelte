@@ -41,11 +41,11 @@
 </script>
 
 {#snippet podsOn(node: string | undefined)}
-  {@const here = pods.filter(({ spec }) => spec.nodeName === node)}
+  {const here = $derived(pods.filter(({ spec }) => spec.nodeName === node))}
   {#each here.slice(0, PODS_SHOWN) as pod (keyOf(pod))}
-    <span class="pod {podTone(pod)} small-text breakable" title={keyOf(pod)}
-      >{pod.metadata.name}{podTone(pod) === 'ready' ? '' : `: ${podStatusLabel(pod)}`}</span
-    >
+    <span class="pod {podTone(pod)} small-text breakable" title={keyOf(pod)}>
+      {pod.metadata.name}{podTone(pod) === 'ready' ? '' : `: ${podStatusLabel(pod)}`}
+    </span>
   {/each}
   {#if here.length > PODS_SHOWN}<span class="soft">{texts.morePods(here.length - PODS_SHOWN)}</span>{/if}
 {/snippet}
@@ -55,7 +55,7 @@
   <p class="compact-text" role="status"><b>{status.label}</b>{status.more.map((part) => ` · ${part}`).join('')}</p>
   <ul class="plain-list surface compact-text">
     {#each machines as machine (machine.name)}
-      <li class:hatched={machine.power === 'off'}>
+      <li class={{ hatched: machine.power === 'off' }}>
         <label>
           <input
             type="checkbox"

@@ -29,7 +29,7 @@
   {#if typeof answer === 'string'}
     <p class="none">{answer === 'waits' && view.clock.status.rate === 0 ? texts.answer.paused : texts.answer[answer]}</p>
   {:else}
-    <p class:refused={answer.exitCode !== 0} lang="en">{answer.stdout}{answer.stderr}</p>
+    <p class={{ refused: answer.exitCode !== 0 }} lang="en">{answer.stdout}{answer.stderr}</p>
     {#if answer.exitCode !== 0 && verdict === 'works'}<p class="none">{texts.answer.again}</p>{/if}
   {/if}
 </div>

@@ -11,8 +11,8 @@
 </script>
 
 {#snippet count(field: 'controlPlanes' | 'etcdMembers')}
-  <label
-    >{texts[field]}
+  <label>
+    {texts[field]}
     <select class="control" bind:value={() => shape[field], (chosen) => onchange({ ...shape, [field]: chosen })}>
       {#each COUNTS as each (each)}<option value={each}>{each}</option>{/each}
     </select>
@@ -20,8 +20,8 @@
 {/snippet}
 
 <div class="small-text flex-wrap">
-  <label
-    >{texts.topology}
+  <label>
+    {texts.topology}
     <select class="control" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
       {#each Object.entries(topologyTexts().places.names) as [value, name] (value)}<option {value}>{name}</option>{/each}
     </select>

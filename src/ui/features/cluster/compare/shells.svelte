@@ -32,18 +32,17 @@
 </script>
 
 <section
-  class="terminal of-both"
-  class:open={shown !== undefined}
-  class:both={showsBoth}
+  class={['terminal of-both', { open: shown !== undefined, both: showsBoth }]}
   aria-label={texts.label}
   data-pane
   bind:clientWidth={widthPx}
 >
   <div class="tabs small-text">
     {#each titles as title, at (at)}
-      <Button variant="quiet" aria-expanded={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}
-        ><Icon name={isShown(at) ? 'ChevronDown' : 'ChevronUp'} /> {title}</Button
-      >
+      <Button variant="quiet" aria-expanded={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}>
+        <Icon name={isShown(at) ? 'ChevronDown' : 'ChevronUp'} />
+        {title}
+      </Button>
     {/each}
   </div>
   <p class="visually-hidden">{texts.leave}</p>

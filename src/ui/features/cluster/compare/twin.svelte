@@ -23,7 +23,7 @@
   }
 </script>
 
-<section class:right={at === 1} aria-label={at === 0 ? compareTexts().sides.left : compareTexts().sides.right}>
+<section class={{ right: at === 1 }} aria-label={at === 0 ? compareTexts().sides.left : compareTexts().sides.right}>
   <header>
     <h3>{comparison.labels.names[at]}</h3>
     {#if nowMs}<time class="fine-print" datetime={new Date(nowMs).toISOString()}>{clockText(nowMs)}</time>{/if}

@@ -19,7 +19,8 @@
 </script>
 
 {#if !withholdsDrill(views)}
-  <Button data-does="drill" title={texts.views.drill} onclick={() => views.router.go('drill')}
-    ><Icon name={isRunning ? 'CircleDashed' : 'FlaskConical'} /> {label}</Button
-  >
+  <Button data-does="drill" title={texts.views.drill} onclick={() => views.router.go('drill')}>
+    <Icon name={isRunning ? 'CircleDashed' : 'FlaskConical'} />
+    {label}
+  </Button>
 {/if}

@@ -36,9 +36,9 @@
       <Button variant="link" onclick={() => router.go('map')}><Icon name="ChevronLeft" />{frameTexts().views.map}</Button>
       <b>{frameTexts().views.drill}</b>
       {#if mayCompare(views)}
-        <Button variant="link" class="to-compare" onclick={() => router.go('compare')}
-          >{panelTexts().cluster.compare}<Icon name="ChevronRight" /></Button
-        >
+        <Button variant="link" class="to-compare" onclick={() => router.go('compare')}>
+          {panelTexts().cluster.compare}<Icon name="ChevronRight" />
+        </Button>
       {/if}
     </p>
     <header>
@@ -53,12 +53,12 @@
         >
           {#if isRunning}{texts.cancel}{:else if drill.phase === 'idle'}{texts.start}{:else}<Icon name="RotateCw" /> {texts.again}{/if}
         </Button>
-        <label class="flex-row" class:soft={isRunning}
-          ><input type="checkbox" disabled={isRunning} bind:checked={drill.includesZones} />{texts.zones}</label
-        >
+        <label class={['flex-row', { soft: isRunning }]}>
+          <input type="checkbox" disabled={isRunning} bind:checked={drill.includesZones} />{texts.zones}
+        </label>
       </div>
     </header>
-    <progress class:unused={!isRunning} aria-label={texts.progress} max={drill.planned.length || 1} value={done}></progress>
+    <progress class={{ unused: !isRunning }} aria-label={texts.progress} max={drill.planned.length || 1} value={done}></progress>
     <DrillNotices {drill} />
     {#if drill.trials.length > 0}<TrialList {drill} />{/if}
     {#if drill.trials.length > 0 && drill.workloads.length > 0}<WorkloadList {drill} />{/if}

@@ -15,10 +15,10 @@
 </script>
 
 <div class="drawing small-text breakable">
-  <div class="machine" class:hatched={isOff} class:off={isOff}>
+  <div class={['machine', { hatched: isOff, off: isOff }]}>
     <p class="name"><b>{trial.machine}</b> <b class={isOff ? 'bad' : 'warn'}>{isOff ? texts.off : texts.drained}</b></p>
     {#each lostPods.slice(0, PODS_SHOWN) as name, at (at)}
-      {@const fate = trial.pods.blocked.some((key) => key.endsWith(`/${name}`)) ? texts.stays : texts[isOff ? 'lost' : 'evicted']}
+      {const fate = $derived(trial.pods.blocked.some((key) => key.endsWith(`/${name}`)) ? texts.stays : texts[isOff ? 'lost' : 'evicted'])}
       <p class="part soft"><KindIcon kind="pod" isQuiet /> <code>{name}</code> <span>{fate}</span></p>
     {/each}
     {#if lostPods.length > PODS_SHOWN}<p class="part soft">{texts.morePods(lostPods.length - PODS_SHOWN)}</p>{/if}
@@ -33,7 +33,7 @@
       <p class="note soft">{texts.created(secondsText(replacement.createdAfterSeconds))}</p>
       <p class="part new">
         <KindIcon kind="pod" /> <code>{replacement.name}</code>
-        <b class:warn={replacement.status !== 'Running'}>{replacement.status}</b>
+        <b class={{ warn: replacement.status !== 'Running' }}>{replacement.status}</b>
       </p>
     </div>
   {/if}

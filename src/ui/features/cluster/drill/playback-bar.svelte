@@ -1,4 +1,4 @@
-<!-- The time bar of a trial's replay. It takes the place of the learner's own time bar and terminal. -->
+<!-- The time controls of a trial's replay. They take the place of the learner's own timeline and terminal. -->
 <script lang="ts">
   import { drillTexts } from '#texts/en/drill.ts';
   import { timeTexts } from '#texts/en/time.ts';

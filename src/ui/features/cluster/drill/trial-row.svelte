@@ -20,7 +20,7 @@
   const hasVisitors = $derived(targetResults(trial).length > 0 || trial.visitors.outcome !== 'ok');
 </script>
 
-<li class:open={isOpen}>
+<li class={{ open: isOpen }}>
   <div class="line">
     <button type="button" class="flex-row" aria-expanded={isOpen} onclick={onToggle}>
       <Icon name={isOpen ? 'ChevronDown' : 'ChevronRight'} />

@@ -23,7 +23,7 @@
   </p>
   <ul class="plain-list breakable">
     {#each drill.workloads as row (`${row.kind} ${row.name}`)}
-      {@const words = wordFinding(row.finding)}
+      {const words = $derived(wordFinding(row.finding))}
       <li>
         <div class="top wrapping-row">
           <p>{row.kind} <b>{row.name}</b></p>
@@ -39,7 +39,7 @@
           <p class="fine-print"><Marked text={words.summary} /></p>
         {/if}
         {#each row.warnings as { finding, trial }, at (at)}
-          {@const source = trial ? `${trialTitle(trial)}: ` : ''}
+          {const source = $derived(trial ? `${trialTitle(trial)}: ` : '')}
           <p class="warning small-text">
             <Icon name="TriangleAlert" /> <span><Marked text={source + wordFinding(finding).summary} /></span>
           </p>

@@ -17,7 +17,7 @@
 </script>
 
 {#if !parameters.embed && !parameters.readonly && !learning.session && (story || (lab.phase === 'ready' && leader))}
-  <section class="invitation" class:told={story} aria-label={texts.invitation}>
+  <section class={['invitation', { told: story }]} aria-label={texts.invitation}>
     {#if story}<Lazy load={loadReport} props={{ story }} />{/if}
     {#if !isUnderWay && leader}
       <p>

@@ -1,10 +1,10 @@
 <!-- The actions offered after a failover: power on the lost members, restore cut links, or replay the election. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
-  import { errorMessage } from '#stdlib';
   import { storyTexts } from '#texts/en/story.ts';
   import { getViews } from '../../../state/context.ts';
   import { awaitsPrediction } from '../../../state/neutral.ts';
+  import { runRepair } from '../../../state/lab/run-repair.ts';
   import type { FailoverStory } from '../../../model/failover-story.ts';
   import Button from '../../../components/button.svelte';
 
@@ -15,26 +15,21 @@
 
   async function act(what: string, action: () => Promise<void> | undefined): Promise<void> {
     isBusy = true;
-    try {
-      await lab.undo.run(what, action);
-    } catch (error) {
-      lab.notify(`${what}: ${errorMessage(error)}`, 'bad');
-    } finally {
-      isBusy = false;
-    }
+    await runRepair(lab, what, action);
+    isBusy = false;
   }
 </script>
 
 <div class="remedies flex-wrap">
   {#each withoutPower as { name } (name)}
-    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().switchOn(name), () => lab.lab?.machines.powerOn(name))}
-      >{storyTexts().switchOn(name)}</Button
-    >
+    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().switchOn(name), () => lab.lab?.machines.powerOn(name))}>
+      {storyTexts().switchOn(name)}
+    </Button>
   {/each}
   {#if isCut}
-    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().heal, () => lab.lab?.network.heal())}
-      >{storyTexts().heal}</Button
-    >
+    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().heal, () => lab.lab?.network.heal())}>
+      {storyTexts().heal}
+    </Button>
   {/if}
   {#if story.phase === 'led' && !router.replay && router.reaches('map') && !awaitsPrediction(learning)}
     <Button onclick={() => router.openReplay({ of: 'election-steps' })}>{storyTexts().replay}</Button>

@@ -9,7 +9,7 @@
 <div role="log" aria-label={storyTexts().steps} aria-live="polite">
   <ol class="plain-list compact-text">
     {#each story.steps as step (step.key)}
-      <li class="breakable" class:now={step === story.steps.at(-1)}>
+      <li class={['breakable', { now: step === story.steps.at(-1) }]}>
         <span class="fine-print">{storyTexts().seconds(step.afterMs)}</span>
         {stepText(step)}
       </li>

@@ -1,7 +1,7 @@
 <!-- A form for injecting any fault into any machine, component or link. -->
 <script lang="ts">
   import { faults as everyFault } from '#lab/faults';
-  import { inActiveLanguage } from '#texts/languages.ts';
+  import { faultActionTexts } from '#texts/en/fault-actions.ts';
   import { panelTexts } from '#texts/en/panel.ts';
   import { getViews } from '../../../state/context.ts';
   import Verbs from './verbs.svelte';
@@ -16,7 +16,7 @@
   let pickedMachine = $state('');
   let pickedPart = $state(ALL);
   const fault = $derived(everyFault.find((each) => each.name === name) ?? everyFault[0]!);
-  const { does } = $derived(inActiveLanguage(fault.texts));
+  const { does } = $derived(faultActionTexts()[fault.name]);
   const names = $derived([...lab.machines.keys()]);
   const machine = $derived(names.includes(pickedMachine) ? pickedMachine : (names[0] ?? ''));
   const info = $derived(lab.machines.get(machine));
@@ -45,7 +45,7 @@
 
 <div class="choices compact-text flex-wrap">
   <select class="control" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
-    {#each everyFault as each (each.name)}<option value={each.name}>{inActiveLanguage(each.texts).title}</option>{/each}
+    {#each everyFault as each (each.name)}<option value={each.name}>{faultActionTexts()[each.name].title}</option>{/each}
   </select>
   {#if fault.of !== 'cluster'}
     <select class="control" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
@@ -71,7 +71,7 @@
     {
       title: words.begin,
       does,
-      label: `${inActiveLanguage(fault.texts).title}${fault.of === 'cluster' ? '' : `: ${Object.values(place).join('/')}`}`,
+      label: `${faultActionTexts()[fault.name].title}${fault.of === 'cluster' ? '' : `: ${Object.values(place).join('/')}`}`,
       isDestructive: fault.isDestructive ?? false,
       isPossible,
       act: () => lab.lab && fault.act(lab.lab, fault.maxLatencyMs ? { ...place, latencyMs } : place),

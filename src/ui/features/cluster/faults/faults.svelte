@@ -25,7 +25,11 @@
       ({ fault, isPossible }) => fault === undefined && isPossible,
     );
   let chosen = $state<string[]>([]);
-  const apart = $derived(chosen.filter((name) => names.includes(name)));
+  const apart = $derived(names.filter((name) => chosen.includes(name)));
+
+  function choose(name: string, isChosen: boolean): void {
+    chosen = isChosen ? [...chosen, name] : chosen.filter((other) => other !== name);
+  }
 </script>
 
 <h2>{words.title}</h2>
@@ -74,7 +78,10 @@
   <fieldset class="flex-wrap compact-text">
     <legend class="fine-print">{words.together}</legend>
     {#each names as name (name)}
-      <label><input type="checkbox" value={name} bind:group={chosen} /> {name}</label>
+      <label>
+        <input type="checkbox" value={name} bind:checked={() => chosen.includes(name), (isChosen) => choose(name, isChosen)} />
+        {name}
+      </label>
     {/each}
   </fieldset>
   <Verbs

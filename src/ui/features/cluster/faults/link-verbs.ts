@@ -1,8 +1,8 @@
 /** The actions for injecting and healing faults on a single link. */
 import type { Lab, LabFault } from '#lab';
 import { faults as everyFault } from '#lab/faults';
+import { faultActionTexts } from '#texts/en/fault-actions.ts';
 import { panelTexts } from '#texts/en/panel.ts';
-import { inActiveLanguage } from '#texts/languages.ts';
 import type { Verb } from './verb.ts';
 
 /** Returns the actions for the link between two machines. A one-way cut drops the traffic from `machine`. */
@@ -12,8 +12,8 @@ export function linkVerbs(lab: Lab | undefined, machine: string, other: string, 
   const hasFault = faults.some((each) => each.kind === 'link' && ends.includes(each.from) && ends.includes(each.to));
   return [
     ...offered.map(({ name, onLink, act }) => ({
-      ...inActiveLanguage(onLink),
-      label: () => `${inActiveLanguage(onLink).title}: ${ends.join(' – ')}`,
+      ...faultActionTexts()[onLink],
+      label: () => `${faultActionTexts()[onLink].title}: ${ends.join(' – ')}`,
       fault: name,
       isPossible: true,
       act: () => lab && act(lab, { machine, other }),

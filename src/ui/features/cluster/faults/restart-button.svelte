@@ -39,6 +39,8 @@
     aria-label={texts.restartOf(stuck.map(({ name }) => name).join(', '))}
     title={texts.why}
     {tabindex}
-    onclick={restart}>{texts.restart}</Button
+    onclick={restart}
   >
+    {texts.restart}
+  </Button>
 {/if}

@@ -1,7 +1,7 @@
 /** Defines verbs, the actions behind buttons and menu items, and builds them from the lab's faults and remedies. */
 import type { Lab, LabEvents, MachineInfo } from '#lab';
 import { faults as everyFault, type Fault, type FaultAction, type FaultContext } from '#lab/faults';
-import { inActiveLanguage } from '#texts/languages.ts';
+import { faultActionTexts } from '#texts/en/fault-actions.ts';
 import type { Translatable } from '#texts/text-of.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 
@@ -38,8 +38,8 @@ export function faultVerbs(of: Fault['of'], { lab, machine, machines, faults }: 
   return acts
     .filter((act, at) => acts.lastIndexOf(act) === at)
     .map((act) => ({
-      ...inActiveLanguage(act.texts),
-      label: () => `${inActiveLanguage(act.texts).title}: ${Object.values(place).join('/')}`,
+      ...faultActionTexts()[act.name],
+      label: () => `${faultActionTexts()[act.name].title}: ${Object.values(place).join('/')}`,
       fault: offered.find((fault) => fault === act)?.name,
       isDestructive: act.isDestructive ?? false,
       isPossible: act.isPossible(target),

@@ -13,12 +13,13 @@ interface BackendsState {
   readonly mark: IconName | '';
 }
 
-/** `believed` is the count of the load balancer on the machine `balancer`. */
+/** `believed` is the count of the load balancer on the machine `balancer`, and `isStarting` is true of a live cluster that has yet to become ready. */
 export function backendsState(
   believed: { readonly healthy: number; readonly all: number },
   balancer: string,
   { entries, roles }: ApiPath,
   { machines, faults }: Pick<DrawnCluster, 'machines' | 'faults'>,
+  isStarting = false,
 ): BackendsState {
   const texts = mapTexts().balancer;
   const backends = entries.find(({ machine }) => machine === balancer)?.backends ?? [];
@@ -27,6 +28,9 @@ export function backendsState(
     roles[name] === 'control-plane' &&
     (!isServing(machines.get(name), 'kube-apiserver') || linkBetween(faults, balancer, name)?.down === true);
   const working = trusted.filter((name) => !hasFailed(name));
+  // A new load balancer trusts every server until its first check, although none has started, let alone failed.
+  if (isStarting && working.length < trusted.length)
+    return { isUnaware: false, states: [texts.ready(working.length, believed.all), `${working.length}/${believed.all}`], mark: '' };
   // A stored picture may lack the health of each backend, so the count has to agree.
   if (working.length < trusted.length && working.length < believed.healthy)
     return { isUnaware: true, states: [texts.unaware, texts.unawareBriefly], mark: 'TriangleAlert' };

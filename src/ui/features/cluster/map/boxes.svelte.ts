@@ -45,6 +45,8 @@ export class Boxes {
       const measured = { name, element };
       this.#elements = [...this.#elements, measured];
       this.#observer.observe(element);
+      // In a frame that is off the screen, no observer reports, but the picture may be printed.
+      this.#batch.request();
       return () => {
         this.#observer.unobserve(element);
         this.#elements = this.#elements.filter((each) => each !== measured);

@@ -60,22 +60,28 @@ function unhealthySentence(part: SharedTrouble, lease: ForeignLease | undefined)
     : headline.componentIs(component.name, machine.name, label);
 }
 
+/** Adds that the learner's pods keep running, if there are any. */
+function withRunningPods(trouble: string, pods: readonly PodObject[]): string {
+  const hasPods = pods.some((pod) => !isSystemPod(pod) && podTone(pod) === 'ready');
+  return hasPods ? clusterSceneTexts().headline.podsKeepRunning(trouble) : trouble;
+}
+
 /** Describes why the whole API is down, if it is. */
-export function outageOf({ machines, faults }: ClusterFacts): string | undefined {
+export function outageOf({ machines, faults, pods }: ClusterFacts): string | undefined {
   const { headline } = clusterSceneTexts();
   const all = [...machines.values()];
   const missing = missingPart(all);
   if (missing) return headline.missing[missing];
   const { hasQuorum, together, members } = etcdReach(machines, faults);
-  if (!hasQuorum && members > 1) return headline.noQuorum(together, members);
-  if (!hasQuorum || !etcdLeader(all)) return headline.noLeader;
+  if (!hasQuorum && members > 1) return withRunningPods(headline.noQuorum(together, members), pods);
+  if (!hasQuorum || !etcdLeader(all)) return withRunningPods(headline.noLeader, pods);
   const path = apiPath(all);
   const holders = holdersOf(path);
   if (path.kind !== 'direct' && holders.length === 0) return headline.noHolder(path.address);
   if (path.kind !== 'direct' && holders.every(({ machine }) => machines.get(machine)!.power === 'off')) return headline.noBalancer;
   const isDeadEnd = path.kind !== 'lab' && holders.length > 0 && holders.every(({ serves }) => serves === 'nothing');
   if (isDeadEnd && all.some((machine) => isServing(machine, 'kube-apiserver'))) return headline.deadEnd(holders[0]!.machine);
-  return hasReadyServer(all) ? undefined : headline.noApi;
+  return hasReadyServer(all) ? undefined : withRunningPods(headline.noApi, pods);
 }
 
 /** Says where a load balancer that the learner built sends the clients. */
@@ -155,7 +161,9 @@ function podSummary(pods: readonly PodObject[]): string | undefined {
 function inactiveSentence(facts: ClusterFacts): string | undefined {
   const { headline } = clusterSceneTexts();
   const inactive = inactivePart([...facts.machines.values()], facts);
-  return inactive && (facts.hidesCause ? headline.neutral : headline.inactive[inactive]);
+  if (!inactive) return undefined;
+  if (facts.hidesCause) return headline.neutral;
+  return inactive === 'both' ? withRunningPods(headline.inactive.both, facts.pods) : headline.inactive[inactive];
 }
 
 /** One sentence about the cluster. */

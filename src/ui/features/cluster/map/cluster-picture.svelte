@@ -16,6 +16,7 @@
   import { groupsByNode, podGroups } from './pod-groups.ts';
   import { ownersOf } from './pod-owners.ts';
   import { podsByNode } from './pods-by-node.ts';
+  import PowerTargets, { powerBoxOf } from './power-targets.svelte';
   import Sheet from './sheet.svelte';
   import { textWidth } from './text-width.ts';
 
@@ -24,14 +25,16 @@
     /** The text alternative. Without one, screen readers skip the picture. */
     label?: string;
     /** As in a lesson's scene. */
-    parts: readonly string[];
+    parts: readonly string[] | undefined;
     details?: readonly SceneDetail[];
-    spots?: readonly Spot[];
-    arrows?: readonly BeatArrow[];
+    spots?: readonly Spot[] | undefined;
+    arrows?: readonly BeatArrow[] | undefined;
     /** The height to fill. Without it, the height follows from `tilePx`. */
     heightPx?: number;
     tilePx?: number;
     isThumbnail?: boolean;
+    /** Gives the machines power buttons. They're placed relative to the nearest positioned parent, in whose corner the picture has to be. */
+    onPower?: (machine: string, isOn: boolean) => void;
   }
 
   const {
@@ -44,6 +47,7 @@
     heightPx,
     tilePx = TILE_PX.twoLines,
     isThumbnail = false,
+    onPower,
   }: Props = $props();
   const described = {
     get machines() {
@@ -54,17 +58,20 @@
   $effect.pre(() => {
     spotlight.picture = { parts, details, pointedAt: [], hasVisitors: false };
     spotlight.step = spots;
+    spotlight.beat = arrows.length > 0 ? spots : undefined;
   });
+  const boxes = new Boxes();
   const drawing = setDrawing({
     get cluster() {
       return cluster;
     },
     spotlight,
     live: undefined,
+    // svelte-ignore state_referenced_locally (a picture has power buttons or hasn't)
+    powerBox: onPower && ((machine) => boxes.box(powerBoxOf(machine))),
   });
   const groups = $derived(groupsByNode(podsByNode(cluster.pods.all), (pods) => podGroups(ownersOf(pods, new Map()), [], textWidth)));
   const arrangement = new Arrangement(drawing, () => groups);
-  const boxes = new Boxes();
   let widthPx = $state(0);
   const layout = $derived.by(() => {
     const extras = { ...arrangement.extras, isThumbnail };
@@ -80,6 +87,7 @@
     </Sheet>
   {/if}
 </div>
+{#if onPower}<PowerTargets machines={arrangement.machines} {boxes} {onPower} />{/if}
 
 <style>
   .cluster-picture {

@@ -38,11 +38,14 @@ export function hidesRole({ cluster, spotlight }: Drawing, name: string): boolea
   return [...cluster.machines.values()].filter((machine) => drawnComponents(machine, cluster.spec?.topology).includes(name)).length === 1;
 }
 
-/** Whether etcd no longer lists a machine's member, and that member isn't running or starting. */
+/** Whether etcd no longer lists a machine's member, and that member has ended or is the last to learn of its removal. */
 export function isRemovedMember(machine: MachineInfo, members: readonly string[]): boolean {
   const { component, style } = componentDisplay(machine, 'etcd');
   const hasEnded = style.tone === 'off' || style.tone === 'failed';
-  return component.state === 'removed' || (hasEnded && members.length > 0 && !members.includes(machine.name) && !isHost(machine));
+  if (component.state === 'removed') return true;
+  if (members.length === 0 || members.includes(machine.name) || isHost(machine)) return false;
+  const others = component.membership?.members.map(({ name }) => name).filter((name) => name !== machine.name) ?? [];
+  return hasEnded || (others.length === members.length && others.every((name) => members.includes(name)));
 }
 
 /** What a screen reader says about a tile's spot, after the tile's name and state. */

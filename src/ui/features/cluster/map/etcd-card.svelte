@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { mapTexts } from '#texts/en/map.ts';
-  import { memberProgress, RAFT_MARKS, roleLabel } from '#diagnoses';
+  import { etcdLeader, etcdReach, memberProgress, RAFT_MARKS, roleLabel } from '#diagnoses';
   import type { IconName } from '../../../components/icons.ts';
   import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
@@ -14,7 +14,7 @@
   interface Props {
     machine: MachineInfo;
     boxes: Boxes;
-    /** Whether etcd no longer counts it as a member, and it isn't running. */
+    /** Whether etcd no longer counts it as a member. */
     isRemoved: boolean;
     hasLog: boolean;
     widthPx: number;
@@ -34,12 +34,18 @@
   const selection = $derived({ kind: 'component', machine: machine.name, component: 'etcd' } as const);
   const hasTerms = $derived(drawing.spotlight.shows('terms') || isSame(drawing.live?.router.selection, selection));
   const isAlone = $derived(role === 'leader' && !hasTerms && hidesRole(drawing, 'etcd'));
+  const showsRaft = $derived(hasTerms || drawing.spotlight.beat !== undefined);
+  /** A leader takes a moment to notice that it has lost its followers, and may report its victory before they report at all. */
+  const lacksQuorum = $derived(role === 'leader' && !showsRaft && !etcdReach(drawing.cluster.machines, drawing.cluster.faults).hasQuorum);
+  const lacksLeader = $derived(role?.endsWith('candidate') || (role === 'follower' && !etcdLeader(drawing.cluster.machines.values())));
+  const leads = $derived(acts && !lacksQuorum);
   const { mark, label } = $derived.by((): { mark: IconName | ''; label: string } => {
     if (isRemoved) return { mark: 'Minus', label: texts.removed };
     if (isAlone) return { mark: '', label: style.label };
     if (!role) return { mark: isOff(machine) ? '' : style.mark, label: style.label };
-    // Outside a replay, a member that campaigns in vain is best described by what it lacks.
-    if (role.endsWith('candidate') && !hasTerms && !drawing.spotlight.replayed) return { mark: 'CircleDashed', label: texts.noLeader };
+    // Outside a replay, a member that campaigns or waits in vain is best described by what it lacks.
+    if (lacksQuorum) return { mark: 'CircleDashed', label: texts.noQuorum };
+    if (lacksLeader && !showsRaft) return { mark: 'CircleDashed', label: texts.noLeader };
     return { mark: role === 'follower' ? '' : (RAFT_MARKS[role] ?? ''), label: roleLabel(role) };
   });
   const isUnsafe = $derived(Boolean(shown.facts?.isFsyncOff));
@@ -59,7 +65,7 @@
 {#snippet log()}<LogCells {progress} availablePx={widthPx - EDGES_PX} />{/snippet}
 
 <Tile
-  class={['etcd', acts && 'acts', isRemoved && 'removed', isUnsafe && 'unsafe']}
+  class={['etcd', leads && 'acts', isRemoved && 'removed', isUnsafe && 'unsafe']}
   item={{ machine: machine.name, component: 'etcd' }}
   {selection}
   kind="etcd"
@@ -69,7 +75,7 @@
   spoken={states[0] ?? label}
   {mark}
   usual={[roleLabel('leader'), roleLabel('follower')]}
-  isQuiet={!acts}
+  isQuiet={!leads}
   title={isUnsafe ? texts.unsafeMeans : undefined}
   {widthPx}
   {heightPx}

@@ -22,7 +22,7 @@
   const { component, style, kind } = $derived(componentDisplay(machine, name));
   const addresses = $derived(virtualIpsOf(component).join(', '));
   const backends = $derived(style.tone === 'serving' ? backendsOf(component) : undefined);
-  const ofBackends = $derived(backends && backendsState(backends, machine.name, path, drawing.cluster));
+  const ofBackends = $derived(backends && backendsState(backends, machine.name, path, drawing.cluster, drawing.live?.lab.isStarting));
   const states = $derived.by(() => {
     if (style.tone !== 'serving') return [style.label];
     if (ofBackends) return ofBackends.states;

@@ -19,9 +19,9 @@
   <li><span class="key wire"></span>{texts.requests}</li>
   <li><span class="key raft"></span>{texts.raft}</li>
   <li>
-    <button class="fine-print" type="button" aria-pressed={messages.isOn} title={texts.showMessages} onclick={() => messages.toggle()}
-      ><span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}</button
-    >
+    <button class="fine-print" type="button" aria-pressed={messages.isOn} title={texts.showMessages} onclick={() => messages.toggle()}>
+      <span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}
+    </button>
   </li>
   {#if lab.drawn.pods.all.some(podSimulation)}<li><Icon name="EqualApproximately" /> {mapTexts().pods.simulated.checked}</li>{/if}
 </ul>

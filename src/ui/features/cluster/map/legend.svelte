@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { clusterSceneTexts } from '#texts/en/cluster-scene.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { getViews } from '../../../state/context.ts';
   import type { MapLayout } from './layout.ts';
   import TrafficHost from './traffic-host.svelte';
@@ -49,23 +48,26 @@
           aria-label={texts.zoom.further}
           title="{texts.zoom.further} (−)"
           disabled={!zoom.isNear}
-          onclick={() => zoom.step(-1)}><Icon name="Minus" /></button
+          onclick={() => zoom.step(-1)}
         >
+          <Icon name="Minus" />
+        </button>
         <button
           type="button"
           aria-label={texts.zoom.nearer}
           title="{texts.zoom.nearer} (+)"
           disabled={zoom.isNear}
-          onclick={() => zoom.step(1)}><Icon name="Plus" /></button
+          onclick={() => zoom.step(1)}
         >
+          <Icon name="Plus" />
+        </button>
         <button type="button" disabled={!zoom.isNear} title="{texts.zoom.fit} (0)" onclick={() => zoom.fit()}>{texts.zoom.fit}</button>
       </div>
       <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
     {/if}
     {#if !parameters.isConfined && !router.panel && !isWelcoming(views) && !hasDock}
       <div class="panels" role="group" aria-label={texts.closedPanels}>
-        {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{inActiveLanguage(title)}</button
-          >{/each}
+        {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{title()}</button>{/each}
       </div>
     {/if}
   </div>

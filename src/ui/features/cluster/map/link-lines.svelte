@@ -23,18 +23,22 @@
 
 {#snippet lines(links: readonly LinkPath[])}
   {#each inOrder(links) as link (link.key)}
-    {@const { key, a, b, kind, path, use, isDead, isFailing, isInBand, fault, isCut } = link}
+    {const { key, a, b, kind, path, use, isDead, isFailing, isInBand, fault, isCut } = $derived(link)}
     {#if isArrow(link)}
-      <path d={path} class="active" class:ill={fault !== ''} pathLength="1" marker-end="url(#{id})" data-wire />
+      <path d={path} class={['active', { ill: fault !== '' }]} pathLength="1" marker-end="url(#{id})" data-wire />
     {:else if !isInBand && !(kind === 'raft' && isDead)}
       <path
         d={path}
-        class={kind}
-        class:spare={use === 'spare' && isHealthy(link)}
-        class:busy={isHealthy(link) && live !== undefined && key in live.messages.dense}
-        class:dead={isDead || isFailing}
-        class:ill={fault !== ''}
-        class:cut={isCut}
+        class={[
+          kind,
+          {
+            spare: use === 'spare' && isHealthy(link),
+            busy: isHealthy(link) && live !== undefined && key in live.messages.dense,
+            dead: isDead || isFailing,
+            ill: fault !== '',
+            cut: isCut,
+          },
+        ]}
         data-wire
       />
     {/if}
@@ -42,8 +46,7 @@
     {#if live && a && b}<path
         d={path}
         role="presentation"
-        class="target"
-        class:selected={selected.includes(a) && selected.includes(b)}
+        class={['target', { selected: selected.includes(a) && selected.includes(b) }]}
         data-link={key}
         onclick={() => live.router.select({ kind: 'link', machine: a, other: b })}
         data-use={use}

@@ -68,9 +68,9 @@
   {#each busy as { key, at } (key)}<span class="rate" style:left="{at.x}px" style:top="{at.y}px">{rateAt(at)}/s</span>{/each}
   {#each deadEnds as { key, at } (key)}<span class="dead-end" style:left="{at.x}px" style:top="{at.y}px"><Icon name="X" /></span>{/each}
   {#each labeledFaults as { key, fault, isCut, at, roomPx = Infinity } (key)}
-    <span style:left="{at.x}px" style:top="{at.y}px" data-link-label={key}
-      ><Icon name={isCut ? 'X' : 'TriangleAlert'} />{textWidth(fault, 12, 600) + LABEL_PX <= roomPx ? fault : ''}</span
-    >
+    <span style:left="{at.x}px" style:top="{at.y}px" data-link-label={key}>
+      <Icon name={isCut ? 'X' : 'TriangleAlert'} />{textWidth(fault, 12, 600) + LABEL_PX <= roomPx ? fault : ''}
+    </span>
   {/each}
 </div>
 <!-- A step that has chosen its parts shows messages only if it's about Raft. -->

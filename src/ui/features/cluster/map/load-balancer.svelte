@@ -29,9 +29,11 @@
 </script>
 
 {#if path.kind === 'lab' && machine}
-  {@const believed = healthyBackends(drawing.cluster.machines.values())}
-  {@const ofBackends = style.tone === 'serving' ? backendsState(believed, name, path, drawing.cluster) : undefined}
-  {@const hasPower = mayUsePower(drawing.live)}
+  {const believed = $derived(healthyBackends(drawing.cluster.machines.values()))}
+  {const ofBackends = $derived(
+    style.tone === 'serving' ? backendsState(believed, name, path, drawing.cluster, drawing.live?.lab.isStarting) : undefined,
+  )}
+  {const hasPower = $derived(mayUsePower(drawing))}
   <Tile
     {...common}
     class={['balancer', ofBackends?.isUnaware && 'unaware', isOff(machine) && 'is-off']}
@@ -45,7 +47,7 @@
   />
   {#if hasPower}<div><PowerButton {machine} /></div>{/if}
 {:else}
-  {@const address = path.server ?? path.address}
+  {const address = $derived(path.server ?? path.address)}
   <Tile
     {...common}
     class={['balancer endpoint', isSplit(path) && 'unaware']}

@@ -15,9 +15,9 @@
   const cells = $derived(Array.from({ length: count }, (_, cell) => newest - count + 1 + cell));
 </script>
 
-<span class="cells" aria-hidden="true"
-  >{#each cells as index, place (place)}<i class:missing={index > (progress?.stored ?? 0)}>{index}</i>{/each}</span
->
+<span class="cells" aria-hidden="true">
+  {#each cells as index, place (place)}<i class={{ missing: index > (progress?.stored ?? 0) }}>{index}</i>{/each}
+</span>
 
 <style>
   .cells {

@@ -93,9 +93,9 @@
 </script>
 
 {#snippet tiles(group: readonly string[], isWired = false)}
-  {@const { columns, heightPx } = tileGroup(group.length, width, sizes)}
-  {@const widthPx = (innerPx - (columns - 1) * betweenPx) / columns}
-  <div class="tiles" style:column-gap="{betweenPx}px" class:wired={isWired && columns === 2}>
+  {const { columns, heightPx } = $derived(tileGroup(group.length, width, sizes))}
+  {const widthPx = $derived((innerPx - (columns - 1) * betweenPx) / columns)}
+  <div class={['tiles', { wired: isWired && columns === 2 }]} style:column-gap="{betweenPx}px">
     {#each group as name (name)}
       {#if ENDPOINT_COMPONENTS.includes(name)}<FrontPart {machine} {name} path={arrangement.path} {widthPx} {heightPx} />
       {:else}<ComponentCard {machine} {name} {widthPx} {heightPx} />{/if}
@@ -104,7 +104,7 @@
 {/snippet}
 
 {#snippet etcd()}
-  <div class="store" class:in-band={role !== 'etcd'}>
+  <div class={['store', { 'in-band': role !== 'etcd' }]}>
     <EtcdCard {machine} {boxes} {isRemoved} hasLog={layout.log} widthPx={innerPx} heightPx={sizes.tile} />
   </div>
 {/snippet}
@@ -115,16 +115,22 @@
 
 <article
   aria-label={machine.name}
-  class="machine {style.tone} flex-column"
-  class:narrow={width < WIDE_CARD_PX}
-  class:cordoned={node?.spec?.unschedulable}
-  class:hatched={machine.state === 'stuck' || style.tone === 'frozen'}
-  class:is-off={isOff(machine)}
-  class:removed={isRemoved && role === 'etcd'}
-  class:apart={apart.length > 0}
-  class:holder={tag.tone === 'holder'}
-  class:on-band={role === 'etcd'}
-  class:etcd-last={isEtcdLast}
+  class={[
+    'machine',
+    style.tone,
+    'flex-column',
+    {
+      narrow: width < WIDE_CARD_PX,
+      cordoned: node?.spec?.unschedulable,
+      hatched: machine.state === 'stuck' || style.tone === 'frozen',
+      'is-off': isOff(machine),
+      removed: isRemoved && role === 'etcd',
+      apart: apart.length > 0,
+      holder: tag.tone === 'holder',
+      'on-band': role === 'etcd',
+      'etcd-last': isEtcdLast,
+    },
+  ]}
   data-spot={isLit(spot) ? spot?.look : undefined}
   data-thing="machine"
   data-machine={machine.name}
@@ -143,7 +149,7 @@
       </p>{/if}
     {#if fronts.length > 0}{@render tiles(fronts)}{/if}
     {#if hasServer || loops.length > 0}
-      <div class="plane flex-column" class:to-etcd={isWiredToEtcd}>
+      <div class={['plane flex-column', { 'to-etcd': isWiredToEtcd }]}>
         {#if hasServer}{@render tiles(['kube-apiserver'])}{/if}
         {#if loops.length > 0}{@render tiles(loops, hasServer)}{/if}
       </div>

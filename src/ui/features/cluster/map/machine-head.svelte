@@ -26,15 +26,17 @@
 
   const { machine, tag, widthPx, spot, isAbove }: Props = $props();
   const BETWEEN_PX = 6;
-  const { live, spotlight } = getDrawing();
+  const drawing = getDrawing();
+  const { live, spotlight } = drawing;
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
   const isSelected = $derived(isSame(live?.router.selection, selection));
   /** The name without its trailing number. Only this part is truncated, so the number stays visible. */
   const { stem } = $derived(parseNumberedName(machine.name));
   const namePx = $derived(widthPx < WIDE_CARD_PX ? 12 : 13.5);
   const besideNamePx = $derived(cardInnerPx(widthPx) - 2 - textWidth(machine.name, namePx, 600));
+  const isNameCut = $derived(besideNamePx < 0);
   /** If the name leaves no room for the power button, the button goes on the card's corner. */
-  const powerPx = $derived(mayUsePower(live) && besideNamePx >= POWER_PX ? POWER_PX : 0);
+  const powerPx = $derived(mayUsePower(drawing) && besideNamePx >= POWER_PX ? POWER_PX : 0);
   const roomPx = $derived(besideNamePx - BETWEEN_PX - powerPx);
   const whole = $derived(tag.label + (tag.more ?? ''));
   const isWanted = $derived(tag.tone !== 'plain' || spotlight.shows('addresses') || isSelected);
@@ -52,9 +54,10 @@
   title={whole}
   onclick={() => live?.router.select(selection)}
 >
-  <b style:font-size="{namePx}px"
-    >{#if besideNamePx < 0}<span class="truncated">{stem}</span>{machine.name.slice(stem.length)}{:else}{machine.name}{/if}</b
-  >
+  <!-- A screen reader would pause between the two boxes of a truncated name. -->
+  <b style:font-size="{namePx}px" role={isNameCut ? 'img' : undefined} aria-label={isNameCut ? machine.name : undefined}>
+    {#if isNameCut}<span class="truncated">{stem}</span>{machine.name.slice(stem.length)}{:else}{machine.name}{/if}
+  </b>
   <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
   <SpotNote {spot} keepsState={tag.tone !== 'plain'}>
     {#if fitting !== undefined}<span class="tag {tag.tone}"><Icon name={tag.mark} />{fitting}</span>
@@ -64,9 +67,11 @@
   </SpotNote>
   <SpotBadge {spot} />
 </button>
-{#if mayUsePower(live)}<div class:on-corner={powerPx === 0} style:right="{cardPaddingPx(widthPx)}px"><PowerButton {machine} /></div>{/if}
+{#if mayUsePower(drawing)}<div class={{ 'on-corner': powerPx === 0 }} style:right="{cardPaddingPx(widthPx)}px">
+    <PowerButton {machine} />
+  </div>{/if}
 {#if isOnEdge}
-  <p class="urgent tag {tag.tone}" class:above={isAbove} aria-hidden="true">
+  <p class={['urgent tag', tag.tone, { above: isAbove }]} aria-hidden="true">
     {#if widthOf(tag.label) <= widthPx - 12}<Icon name={tag.mark} />{/if}<span class="truncated">{tag.label}</span>
   </p>
 {/if}

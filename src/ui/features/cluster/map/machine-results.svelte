@@ -13,12 +13,11 @@
 </script>
 
 {#each results as { machine, text, isBad } (machine)}
-  {@const box = boxes.boxes.get(machine) ?? (machine === 'load-balancer' ? boxes.boxes.get('/endpoint') : undefined)}
+  {const box = $derived(boxes.boxes.get(machine) ?? (machine === 'load-balancer' ? boxes.boxes.get('/endpoint') : undefined))}
   {#if box}
-    {@const isInside = box.y + OVERLAP_PX < LABEL_PX}
+    {const isInside = $derived(box.y + OVERLAP_PX < LABEL_PX)}
     <p
-      class:bad={isBad}
-      class:inside={isInside}
+      class={{ bad: isBad, inside: isInside }}
       data-result-of={machine}
       style:left="{isInside ? box.x + box.width - OVERLAP_PX : box.x + OVERLAP_PX}px"
       style:top="{isInside ? box.y + BELOW_NAME_PX : box.y + OVERLAP_PX - LABEL_PX}px"

@@ -74,8 +74,7 @@
 <!-- The headline brings the diagnoses with it, which the first paint doesn't need. -->
 <Lazy load={loadHeadline} props={{ hidden: arrangement.hidden }} Failure={NotLoaded} />
 <section
-  class="map flex-column small-text"
-  class:of-stored-attempt={learning.attempt?.subject.isResumed}
+  class={['map flex-column small-text', { 'of-stored-attempt': learning.attempt?.subject.isResumed }]}
   aria-label={mapTexts().title}
   aria-busy={lab.isResuming}
   data-pane
@@ -102,9 +101,9 @@
         {#if isBlank && rows[0] && !learning.session}
           <p class="hint soft">
             {mapTexts().blank.hint} <code>ssh {rows[0].machines[0]!.name}</code>
-            {#if !views.parameters.embed && !router.guide}<br /><a class="control primary" href="#map?guide=machines"
-                >{mapTexts().blank.guide}</a
-              >{/if}
+            {#if !views.parameters.embed && !router.guide}<br /><a class="control primary" href="#map?guide=machines">
+                {mapTexts().blank.guide}
+              </a>{/if}
           </p>
         {/if}
         {#if pendingGroups.length > 0}
@@ -120,7 +119,7 @@
         <TrafficHost {boxes} />
         {#if spotlight.results.length > 0}<Lazy load={loadResults} props={{ results: spotlight.results, boxes }} />{/if}
         {#if spotlight.replayed}
-          {@const { arrows, actor } = spotlight.replayed.beat}
+          {const { arrows, actor } = $derived(spotlight.replayed.beat)}
           <Lazy load={loadArrows} props={{ arrows, inView: actor.target }} />
         {/if}
       </Sheet>

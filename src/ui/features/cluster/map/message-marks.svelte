@@ -80,18 +80,20 @@
 
 <div class="marks map-layer" aria-hidden="true" {@attach whileSeen}>
   {#each messages.marks as mark (mark.id)}
-    {@const link = linkOf.get(mark.link)}
-    {@const path = link?.path}
-    {#if path}<i class:reply={mark.isBack === (link?.sender === link?.a)} style:--size="{size(mark.frames)}px" {@attach travel(path, mark)}
+    {const link = $derived(linkOf.get(mark.link))}
+    {const path = $derived(link?.path)}
+    {#if path}<i
+        class={{ reply: mark.isBack === (link?.sender === link?.a) }}
+        style:--size="{size(mark.frames)}px"
+        {@attach travel(path, mark)}
       ></i>{/if}
   {/each}
   {#each messages.slowMarks as mark, place (place)}
-    {@const link = linkOf.get(mark.link)}
+    {const link = $derived(linkOf.get(mark.link))}
     {#if link?.path}
-      {@const places = placesOf(link.path, mark)}
+      {const places = $derived(placesOf(link.path, mark))}
       <i
-        class="slow"
-        class:reply={mark.isBack === (link.sender === link.a)}
+        class={['slow', { reply: mark.isBack === (link.sender === link.a) }]}
         style:--size="{size(mark.frames)}px"
         style:transform={places[stopIn(places)]!.transform}
       ></i>

@@ -47,24 +47,21 @@
 </script>
 
 <div
-  class="agents lines-{lines}"
-  class:versions={hasVersions}
-  class:with-icons={hasIcons || makesRoom}
-  class:spacious={width >= BADGES_PX && !isFolded}
-  class:folded={isFolded}
-  class:off={isOff}
+  class={[
+    'agents',
+    `lines-${lines}`,
+    { versions: hasVersions, 'with-icons': hasIcons || makesRoom, spacious: width >= BADGES_PX && !isFolded, folded: isFolded, off: isOff },
+  ]}
 >
   {#each names as name, at (name)}
-    {@const { style, kind, hue } = componentDisplay(machine, name)}
-    {@const selection = { kind: 'component', machine: node, component: name } as const}
-    {@const spot = spots[at]}
-    {@const isIcon = isFolded || (makesRoom && !spot?.noted && !isLit(spot) && style.tone === 'serving')}
+    {const { style, kind, hue } = $derived(componentDisplay(machine, name))}
+    {const selection = $derived({ kind: 'component', machine: node, component: name } as const)}
+    {const spot = $derived(spots[at])}
+    {const isIcon = $derived(isFolded || (makesRoom && !spot?.noted && !isLit(spot) && style.tone === 'serving'))}
     <button
       type="button"
       tabindex="-1"
-      class={style.tone}
-      class:hatched={style.tone === 'frozen'}
-      class:noted={spot?.noted && !isFolded}
+      class={[style.tone, { hatched: style.tone === 'frozen', noted: spot?.noted && !isFolded }]}
       title="{name}: {style.label}"
       style:--hue={hue}
       data-spot={spot?.look}
@@ -73,13 +70,17 @@
       data-component={name}
       aria-pressed={isSame(router?.selection, selection)}
       onclick={() => router?.select(selection)}
-      >{#if style.mark && !isOff}<Icon name={style.mark} />{:else if hasIcons || makesRoom}<KindIcon
+    >
+      {#if style.mark && !isOff}<Icon name={style.mark} />{:else if hasIcons || makesRoom}<KindIcon
           {kind}
           isQuiet={isOff || !isLit(spot)}
-        />{/if}<span class:truncated={hasVersions} class:visually-hidden={isIcon}>{isTight ? name.replace('kube-', '') : name}</span><span
-        class="visually-hidden">{texts.parts.on(node)} {style.label}</span
-      ><VersionTag machine={node} component={name} />{#if !isFolded}<SpotNote {spot} />{/if}<SpotBadge {spot} /></button
-    >
+        />{/if}<span class={{ truncated: hasVersions, 'visually-hidden': isIcon }}>{isTight ? name.replace('kube-', '') : name}</span><span
+        class="visually-hidden"
+      >
+        {texts.parts.on(node)}
+        {style.label}
+      </span><VersionTag machine={node} component={name} />{#if !isFolded}<SpotNote {spot} />{/if}<SpotBadge {spot} />
+    </button>
   {/each}
 </div>
 

@@ -25,7 +25,7 @@
     <SpotBadge spot={spotlight.at({ machine: 'bridge', isMachine: true })} />
     <ul class="plain-list flex-wrap breakable" aria-label={texts.label}>
       {#each clients as client, at (at)}
-        {@const held = heldBy(agentOf(client)).join(', ')}
+        {const held = $derived(heldBy(agentOf(client)).join(', '))}
         <li title={text(client, 'user_agent.original')}>
           <b>{clientOf(client)}</b> <span class="soft">{held ? texts.holds(held) : userOf(client)}</span>
         </li>

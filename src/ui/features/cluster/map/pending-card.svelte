@@ -32,8 +32,8 @@
 </script>
 
 {#if place}
-  {@const linePx = place.width - INSET_PX}
-  {@const fitted = fitPods(groups, linePx, LINES_MAX)}
+  {const linePx = $derived(place.width - INSET_PX)}
+  {const fitted = $derived(fitPods(groups, linePx, LINES_MAX))}
   <div role="group" aria-label={title} style:left="{place.x}px" style:top="{place.y}px" style:width="{place.width}px" data-pending>
     <p><b class="compact-text">{title}</b> <span class="soft">Pending</span></p>
     <span class="visually-hidden" role="status">{clusterSceneTexts().headline.unscheduled(count)}</span>

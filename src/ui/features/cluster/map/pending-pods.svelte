@@ -22,14 +22,16 @@
   <KindIcon kind="pod" />
   <b aria-hidden="true">{texts.strip.noNode}</b>
   {#each pods.slice(0, DRAWN_MAX) as pod (keyOf(pod))}
-    {@const spot = spotlight.at(podItem(pod))}
+    {const spot = $derived(spotlight.at(podItem(pod)))}
     <button
       type="button"
       class="truncated"
       data-spot={spot?.look}
       aria-label={pod.metadata.name + spokenSpot(spot)}
-      onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}>{pod.metadata.name}</button
+      onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}
     >
+      {pod.metadata.name}
+    </button>
   {/each}
   {#if pods.length > DRAWN_MAX}<span aria-hidden="true">+{pods.length - DRAWN_MAX}</span>{/if}
 </div>

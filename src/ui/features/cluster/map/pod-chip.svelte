@@ -40,14 +40,19 @@
 <button
   type="button"
   tabindex="-1"
-  class="pod {podTone(pod)}"
-  class:ends={status === 'Terminating'}
-  class:serving={serving === 'serving'}
-  class:failing={serving === 'failing'}
-  class:stale={isStale}
-  class:frozen={isFrozen}
-  class:hatched={isFrozen}
-  class:square={isSquare}
+  class={[
+    'pod',
+    podTone(pod),
+    {
+      ends: status === 'Terminating',
+      serving: serving === 'serving',
+      failing: serving === 'failing',
+      stale: isStale,
+      frozen: isFrozen,
+      hatched: isFrozen,
+      square: isSquare,
+    },
+  ]}
   data-spot={spot?.look}
   data-thing="pod"
   data-machine={pod.spec.nodeName}
@@ -57,8 +62,9 @@
   aria-label={texts.label(pod.metadata.name, pod.metadata.namespace ?? '', summary) + spokenSpot(spot)}
   title={`${pod.metadata.name}: ${summary}${live?.parameters.readonly ? '' : `\n${texts.menuHint}`}`}
   onclick={() => live?.router.select(selection)}
-  >{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : (text ?? podNameSuffix(pod))}{#if number}<b>{number}</b>{/if}</button
 >
+  {isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : (text ?? podNameSuffix(pod))}{#if number}<b>{number}</b>{/if}
+</button>
 
 <style>
   .pod {

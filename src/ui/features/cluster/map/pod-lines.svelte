@@ -55,8 +55,8 @@
 </script>
 
 {#snippet count(pods: readonly PodObject[])}
-  {@const ready = pods.filter(isPodReady).length}
-  {@const label = machine ? texts.counted(ready, pods.length, machine) : clusterSceneTexts().headline.unscheduled(pods.length)}
+  {const ready = $derived(pods.filter(isPodReady).length)}
+  {const label = $derived(machine ? texts.counted(ready, pods.length, machine) : clusterSceneTexts().headline.unscheduled(pods.length))}
   <button
     type="button"
     tabindex="-1"
@@ -64,32 +64,35 @@
     data-spot={spotsOf(pods).find(isLit)?.look}
     title={label}
     aria-label={label}
-    onclick={() => live?.router.showKind('pods', '')}>{ready}/{pods.length}</button
+    onclick={() => live?.router.showKind('pods', '')}
   >
+    {ready}/{pods.length}
+  </button>
 {/snippet}
 
-<div class="pods" class:heard={drawing.cluster.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
+<div class={['pods', { heard: drawing.cluster.pods.state === 'broken' }]} style:--lines={lines} {@attach watchView}>
   {#each joinLines(fitted.lines) as { runs, breaks }, at (at)}
-    {@const hasIcons = breaks.size === 0 && hasRoomForIcons(runs)}
-    {@const lastSpot = breaks.size === 0 ? spotsOf(runs.at(-1)?.pods ?? []).at(-1) : undefined}
-    {@const serving =
+    {const hasIcons = $derived(breaks.size === 0 && hasRoomForIcons(runs))}
+    {const lastSpot = $derived(breaks.size === 0 ? spotsOf(runs.at(-1)?.pods ?? []).at(-1) : undefined)}
+    {const serving = $derived(
       visits &&
-      hasIcons &&
-      hasRoomForIcons(runs, ROOM_PX.serving) &&
-      servingOf(
-        visits,
-        runs.flatMap((run) => run.pods),
-        !isStale,
-      )}
-    <div class="line" class:joined={breaks.size > 0} style:grid-row="span {breaks.size + 1}">
+        hasIcons &&
+        hasRoomForIcons(runs, ROOM_PX.serving) &&
+        servingOf(
+          visits,
+          runs.flatMap((run) => run.pods),
+          !isStale,
+        ),
+    )}
+    <div class={['line', { joined: breaks.size > 0 }]} style:grid-row="span {breaks.size + 1}">
       {#each runs as run (run.group.key)}
-        {@const { group, form } = run}
+        {const { group, form } = $derived(run)}
         <div class="owner">
           {#if hasIcons}<KindIcon kind="pod" isQuiet={!spotsOf(run.pods).some(isLit)} />{/if}
           {#if run.hasLabel}
-            <span class="name" title={group.name + versionText(group, true)}
-              ><span class="truncated">{group.name}</span><i>{versionText(group, form === 'images')}</i></span
-            >
+            <span class="name" title={group.name + versionText(group, true)}>
+              <span class="truncated">{group.name}</span><i>{versionText(group, form === 'images')}</i>
+            </span>
           {/if}
           {#each run.pods as pod (keyOf(pod))}{#if breaks.has(pod)}<br />{/if}<PodChip
               {pod}
@@ -101,9 +104,10 @@
         </div>
       {/each}
       <SpotNote spot={lastSpot} />
-      {#if serving}<span class={serving} aria-hidden="true"
-          ><Icon name={serving === 'serving' ? 'Check' : 'X'} /> {visitorTexts().map[serving]}</span
-        >{/if}
+      {#if serving}<span class={serving} aria-hidden="true">
+          <Icon name={serving === 'serving' ? 'Check' : 'X'} />
+          {visitorTexts().map[serving]}
+        </span>{/if}
     </div>
   {/each}
   {#if fitted.omitted.length > 0}

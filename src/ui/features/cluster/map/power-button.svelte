@@ -2,20 +2,21 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import Icon from '../../../components/icon.svelte';
-  import { getViews } from '../../../state/context.ts';
   import { isOff } from './component-display.ts';
+  import { getDrawing } from './drawing.ts';
   import { powerLabel, setPower } from './power.ts';
 
   const { machine }: { machine: MachineInfo } = $props();
-  const { lab, spotlight } = getViews();
+  const { live, spotlight, powerBox } = getDrawing();
+  const name = $derived(machine.name);
   let isBusy = $state(false);
-  const isPossible = $derived(!isBusy && lab.lab !== undefined && !lab.isResuming && !spotlight.replayed?.cluster);
+  const isPossible = $derived(!isBusy && live?.lab.lab !== undefined && !live.lab.isResuming && !spotlight.replayed?.cluster);
   const label = $derived(powerLabel(machine.name, isOff(machine)));
 
   async function press(): Promise<void> {
-    if (!isPossible) return;
+    if (!live || !isPossible) return;
     isBusy = true;
-    await setPower(lab, machine.name, isOff(machine));
+    await setPower(live.lab, machine.name, isOff(machine));
     isBusy = false;
   }
 </script>
@@ -23,13 +24,16 @@
 <button
   type="button"
   tabindex="-1"
-  class:off={isOff(machine)}
-  data-does="power"
+  class={{ off: isOff(machine) }}
+  data-does={live && 'power'}
   aria-label={label}
   title={label}
-  aria-disabled={!isPossible}
-  onclick={press}><Icon name="Power" /></button
+  aria-disabled={live && !isPossible}
+  onclick={press}
+  {@attach powerBox?.(name)}
 >
+  <Icon name="Power" />
+</button>
 
 <style>
   button {

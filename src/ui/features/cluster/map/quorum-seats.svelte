@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { mapTexts } from '#texts/en/map.ts';
-  import { etcdReach } from '#diagnoses';
+  import { etcdLeader, etcdReach } from '#diagnoses';
   import { announceChanges } from '../../../components/announce.ts';
   import { awaitsGrade, awaitsPrediction } from '../../../state/neutral.ts';
   import type { Boxes } from './boxes.svelte.ts';
@@ -17,16 +17,20 @@
   const { members, quorum, together, hasQuorum } = $derived(etcdReach(drawing.cluster.machines, drawing.cluster.faults));
   const isWithheld = $derived(live !== undefined && (awaitsPrediction(live.learning) || awaitsGrade(live.learning)));
   /** A cluster that is starting has no quorum to lose yet. */
-  const isStarting = $derived(!hasQuorum && (live?.lab.phase === 'starting' || live?.lab.phase === 'booting'));
+  const isStarting = $derived(!hasQuorum && live?.lab.isStarting);
   const texts = $derived(mapTexts().quorum);
+  const verdict = $derived.by(() => {
+    if (!hasQuorum) return texts.lost;
+    return etcdLeader(drawing.cluster.machines.values()) ? texts.held : texts.leaderless;
+  });
 </script>
 
-<div class="place" class:in-margin={topPx !== undefined} style:top={topPx && `${topPx}px`} {@attach boxes.box('/quorum')}>
+<div class={['place', { 'in-margin': topPx !== undefined }]} style:top={topPx && `${topPx}px`} {@attach boxes.box('/quorum')}>
   {#if members > 0 && !isWithheld && !isStarting}
-    <p class:lost={!hasQuorum} data-quorum {@attach live && announceChanges}>
-      <b>{hasQuorum ? texts.held : texts.lost}</b>
+    <p class={{ lost: !hasQuorum }} data-quorum {@attach live && announceChanges}>
+      <b>{verdict}</b>
       <span class="seats" style:--members={members}>
-        {#each { length: members }, at (at)}<i class:taken={at < together}></i>{/each}
+        {#each { length: members }, at (at)}<i class={{ taken: at < together }}></i>{/each}
       </span>
       <span>{texts.together(together, members)}, {texts.needs(quorum)}</span>
     </p>

@@ -29,10 +29,14 @@
 </script>
 
 <div
-  class="row"
-  class:above={role === 'worker'}
-  class:ends-in-band={arrangement.needs[at]!.hasEtcd && (role === 'etcd' || !hasMargin)}
-  class:in-band={role === 'etcd'}
+  class={[
+    'row',
+    {
+      above: role === 'worker',
+      'ends-in-band': arrangement.needs[at]!.hasEtcd && (role === 'etcd' || !hasMargin),
+      'in-band': role === 'etcd',
+    },
+  ]}
   role="group"
   aria-label={texts.rows[role]}
 >

@@ -21,10 +21,10 @@
   const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
 </script>
 
-<h2 class="scene-headline" class:diagnosis title={withoutMarkup(text)}>
-  <span class="breakable"
-    ><Marked {text} />{#if remark}<small class="fine-print">{` ${remark}`}</small>{/if}</span
-  >{#if diagnosis}<WhyLink {diagnosis} />{/if}
+<h2 class={['scene-headline', { diagnosis }]} title={withoutMarkup(text)}>
+  <span class="breakable">
+    <Marked {text} />{#if remark}<small class="fine-print">{` ${remark}`}</small>{/if}
+  </span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
 </h2>
 
 <style>

@@ -47,9 +47,7 @@
 </script>
 
 <div
-  class="sheet flex-column small-text"
-  class:dense={sizes.tile <= TILE_PX.dense}
-  class:few={arrangement.parts.isFew}
+  class={['sheet flex-column small-text', { dense: sizes.tile <= TILE_PX.dense, few: arrangement.parts.isFew }]}
   inert={!drawing.live}
   style:width={drawing.live ? undefined : `${widthPx}px`}
   style:min-height={heightPx === undefined ? undefined : `${heightPx}px`}
@@ -77,7 +75,7 @@
     {#if aside}<div class="aside flex-row" style:left="{balancerLeftPx + balancerPx + CLIENT_PX.between}px">{@render aside()}</div>{/if}
   </div>
   {#each arrangement.rows as row, at (row.role)}
-    <div class="wires" class:above={row.role === 'worker'} {@attach boxes.gap}></div>
+    <div class={['wires', { above: row.role === 'worker' }]} {@attach boxes.gap}></div>
     <Row {arrangement} {at} {boxes} {layout} />
   {/each}
   <EtcdBand {boxes} {arrangement} {layout} />

@@ -12,12 +12,13 @@
 
 {#if spot}
   {#if spot.look === 'choice' || spot.look === 'chosen'}
-    <span class="badge" class:filled={spot.look === 'chosen'} aria-hidden="true"><Icon name={spot.look === 'chosen' ? 'Check' : ''} /></span
-    >
+    <span class={['badge', { filled: spot.look === 'chosen' }]} aria-hidden="true">
+      <Icon name={spot.look === 'chosen' ? 'Check' : ''} />
+    </span>
   {:else if spot.numbers.length > 0}
-    <span class="badge" class:filled={isLit(spot)} class:more={spot.numbers.length > 1} aria-hidden="true" title={spot.numbers.join(' ')}
-      >{spot.numbers[0]}{spot.numbers.length > 1 ? '+' : ''}</span
-    >
+    <span class={['badge', { filled: isLit(spot), more: spot.numbers.length > 1 }]} aria-hidden="true" title={spot.numbers.join(' ')}>
+      {spot.numbers[0]}{spot.numbers.length > 1 ? '+' : ''}
+    </span>
   {/if}
   <span class="visually-hidden">{spokenSpot(spot)}</span>
 {/if}

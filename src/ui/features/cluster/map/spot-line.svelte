@@ -30,7 +30,7 @@
       const found = items.filter((item) => spotlight.matches(spot.target, item));
       const label = spotLabel(spot.target, found, lab.drawn.machines);
       const isMissing = found.length === 0 && label.problem !== undefined && spotlight.step.includes(spot);
-      return spot.note || isMissing || (!hasTiles && found.length > 0) ? { ...label, note: spot.note } : [];
+      return spot.note || isMissing || (!hasTiles && found.length > 0) ? { ...label, note: spot.note, hasTile: found.length > 0 } : [];
     });
   });
 
@@ -57,22 +57,24 @@
 </script>
 
 {#if isShown}
-  <div class="spot-line small-text" class:in-strip={isInStrip} class:in-map={isInMap} style:min-height="{keptPx}px" data-spot-line>
+  <div class={['spot-line small-text', { 'in-strip': isInStrip, 'in-map': isInMap }]} style:min-height="{keptPx}px" data-spot-line>
     <div class="flex-column" bind:clientWidth={widthPx} bind:clientHeight={heightPx}>
       {#if hint}<p><Icon name="Circle" /> {hint}</p>{/if}
       {#if entries.length > 0}
         <ul class="plain-list flex-wrap" aria-label={clusterSceneTexts().spots}>
           {#if !hasTiles}<li class="soft" aria-hidden="true">{clusterSceneTexts().spots}:</li>{/if}
-          {#each entries as { kind, name, place, problem, note }, at (at)}
+          {#each entries as { kind, name, place, problem, note, hasTile }, at (at)}
             <li>
               <KindIcon {kind} isQuiet={problem !== undefined} />
-              <span
-                ><b>{name}</b>
+              <span>
+                <b>{name}</b>
                 {#if place}<span class="soft">{place}</span>{/if}
-                {#if problem}<span class={problem.tone}><Icon name={problem.mark} /> {problem.label}</span>{/if}
-                {#if problem && note}·{/if}
-                {note}</span
-              >
+                {#if problem}<span class={{ 'on-tile': hasTile }}>
+                    <span class={problem.tone}><Icon name={problem.mark} /> {problem.label}</span>
+                    {#if note}·{/if}
+                  </span>{/if}
+                {note}
+              </span>
             </li>
           {/each}
         </ul>
@@ -113,6 +115,12 @@
     padding: 0;
     border: 0;
     background: none;
+  }
+  /* A phone's map keeps room for three rows, and a fourth would cover the tags below the cards. */
+  @container scene (max-width: 599.98px) {
+    .in-map .on-tile {
+      display: none;
+    }
   }
   p {
     color: var(--accent);

@@ -26,11 +26,11 @@
 
 {#if !noted || keepsState}{@render children?.()}{/if}
 {#if noted}
-  <span class="spot-note" style:width="{neededPx}px" bind:clientWidth={roomPx}
-    >{#if fits}<span class="words" aria-hidden="true">{noted.note}</span>{/if}{#if !keepsState}<span class:visually-hidden={fits}
-        >{@render children?.()}</span
-      >{/if}</span
-  >
+  <span class="spot-note" style:width="{neededPx}px" bind:clientWidth={roomPx}>
+    {#if fits}<span class="words" aria-hidden="true">{noted.note}</span>{/if}{#if !keepsState}<span class={{ 'visually-hidden': fits }}>
+        {@render children?.()}
+      </span>{/if}
+  </span>
 {/if}
 
 <style>

@@ -88,11 +88,14 @@
 <button
   type="button"
   tabindex="-1"
-  class={['tile', item.isMachine ? 'machine-tile' : 'part-tile', tone, classes]}
-  class:two-lines={hasTwoLines}
+  class={[
+    'tile',
+    item.isMachine ? 'machine-tile' : 'part-tile',
+    tone,
+    classes,
+    { 'two-lines': hasTwoLines, tight: fit.sparePx < BADGE_PX, hatched: tone === 'frozen' },
+  ]}
   style:line-height={heightPx < 36 ? '14px' : '16px'}
-  class:tight={fit.sparePx < BADGE_PX}
-  class:hatched={tone === 'frozen'}
   style:width="{widthPx}px"
   style:--hue={lookOf(kind).hue}
   style:--kind-icon="{iconPx}px"
@@ -105,21 +108,23 @@
   onclick={() => router?.select(selection)}
   {...rest}
 >
-  <span class="line" class:bare={fit.name === ''} style:height="{heightPx - 2}px" style:padding-right="{paddingPx + endPx}px">
+  <span class={['line', { bare: fit.name === '' }]} style:height="{heightPx - 2}px" style:padding-right="{paddingPx + endPx}px">
     {#if fit.hasIcon}<KindIcon {kind} isQuiet={tone !== 'serving' || (spot ? !isLit(spot) : isQuiet)} />{/if}
-    <span class="words" class:visually-hidden={fit.name === ''}>
-      <span class="name" style:font-size="{namePx}px"
-        ><b>{fit.name || names[0]}</b>{#if !item.isMachine}<span class="visually-hidden">{mapTexts().parts.on(item.machine)}</span
-          ><VersionTag machine={item.machine} component={item.component ?? ''} />{/if}</span
-      >
-      <span class="state" class:empty={!fit.state && !fit.hasMark && !spot?.noted}>
+    <span class={['words', { 'visually-hidden': fit.name === '' }]}>
+      <span class="name" style:font-size="{namePx}px">
+        <b>{fit.name || names[0]}</b>{#if !item.isMachine}<span class="visually-hidden">
+            {mapTexts().parts.on(item.machine)}
+          </span><VersionTag machine={item.machine} component={item.component ?? ''} />{/if}
+      </span>
+      <span class={['state', { empty: !fit.state && !fit.hasMark && !spot?.noted }]}>
         {#if fit.hasMark}<Icon name={mark} />{/if}
-        <SpotNote {spot} keepsState={tone !== 'serving'}
-          >{#if fit.state}<span aria-hidden={fit.state !== said}>{fit.state}</span>{/if}</SpotNote
-        >{#if fit.state !== said}<span class="visually-hidden">{said}</span>{/if}
+        <SpotNote {spot} keepsState={tone !== 'serving'}>
+          {#if fit.state}<span aria-hidden={fit.state !== said}>{fit.state}</span>{/if}
+        </SpotNote>{#if fit.state !== said}<span class="visually-hidden">{said}</span>{/if}
       </span>
     </span>
   </span>
+  {#if mark === 'Crown' && fit.state && !fit.hasMark}<span class="crown"><Icon name={mark} /></span>{/if}
   {@render children?.()}
   <SpotBadge {spot} />
 </button>
@@ -139,6 +144,17 @@
     gap: calc(var(--padding) + 1px);
     padding-left: var(--padding);
     contain: size layout;
+  }
+  /* A leader whose state takes all the room wears its crown on the edge. */
+  .crown {
+    --icon: 11px;
+    position: absolute;
+    inset: -6px auto auto -4px;
+    display: flex;
+    padding: 1px;
+    border-radius: 50%;
+    background: var(--panel);
+    color: var(--ink);
   }
   .bare {
     justify-content: center;

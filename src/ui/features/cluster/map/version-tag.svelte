@@ -7,7 +7,7 @@
   const label = $derived(drawing.cluster.versions.labels?.[`${machine}/${component}`]);
 </script>
 
-{#if label}<span class="version" class:ahead={label.isAhead} title="{component} {label.version}">{label.text}</span>{/if}
+{#if label}<span class={['version', { ahead: label.isAhead }]} title="{component} {label.version}">{label.text}</span>{/if}
 
 <style>
   .version {

@@ -16,7 +16,8 @@
 </script>
 
 {#if offersNewCluster(views) && lab.spec}
-  <Button {variant} class="new-cluster-button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>{frameTexts().head.newCluster}</Button
-  >
+  <Button {variant} class="new-cluster-button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+    {frameTexts().head.newCluster}
+  </Button>
   {#if isOpen}<Lazy load={loadDialog} props={{ present: lab.spec, onClose: () => (isOpen = false) }} Failure={NotLoaded} />{/if}
 {/if}

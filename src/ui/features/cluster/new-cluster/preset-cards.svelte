@@ -14,8 +14,8 @@
 
 <div class="cards" role="radiogroup" aria-label={words.choose}>
   {#each presets as preset (preset.id)}
-    {@const { title, about } = words.presets[preset.id]}
-    <label for="{name}-{preset.id}" class:chosen={preset === chosen}>
+    {const { title, about } = $derived(words.presets[preset.id])}
+    <label for="{name}-{preset.id}" class={{ chosen: preset === chosen }}>
       <PresetPicture {preset} />
       <span class="text">
         <span class="title flex-row">

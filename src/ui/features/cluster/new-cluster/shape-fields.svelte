@@ -16,40 +16,40 @@
 </script>
 
 <div>
-  <label
-    >{words.version}
-    <select class="control" required bind:value={wanted.kubernetesVersion} {@attach (field) => field.focus()}
-      >{#each MINORS as minor (minor)}<option value={minor}>{minor}</option>{/each}</select
-    ></label
-  >
-  <label
-    >{words.topology}
-    <select class="control" disabled={isBlank} bind:value={wanted.topology}
-      ><option value="stacked">{words.stacked}</option><option value="external">{words.external}</option></select
-    ></label
-  >
+  <label>
+    {words.version}
+    <select class="control" required bind:value={wanted.kubernetesVersion} {@attach (field) => field.focus()}>
+      {#each MINORS as minor (minor)}<option value={minor}>{minor}</option>{/each}
+    </select>
+  </label>
+  <label>
+    {words.topology}
+    <select class="control" disabled={isBlank} bind:value={wanted.topology}>
+      <option value="stacked">{words.stacked}</option><option value="external">{words.external}</option>
+    </select>
+  </label>
   <label>{words.planes} <input class="control" type="number" min="0" max="5" required bind:value={wanted.controlPlanes} /></label>
   {#if !isBlank}
     {#if wanted.topology === 'external'}
       <label>{words.members} <input class="control" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
     {/if}
     <label>{words.workers} <input class="control" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
-    <label
-      >{words.proxyMode}
-      <select class="control" required bind:value={wanted.proxyMode}
-        >{#each SUPPORTED.proxyMode as mode (mode)}<option value={mode}>{mode === 'ipvs' ? words.ipvs : mode}</option>{/each}</select
-      ></label
-    >
-    <label
-      >{words.cloud}
-      <select class="control" required bind:value={wanted.cloudProvider}
-        ><option value="none">{words.noCloud}</option><option value="lab">{words.labCloud}</option></select
-      ></label
-    >
+    <label>
+      {words.proxyMode}
+      <select class="control" required bind:value={wanted.proxyMode}>
+        {#each SUPPORTED.proxyMode as mode (mode)}<option value={mode}>{mode === 'ipvs' ? words.ipvs : mode}</option>{/each}
+      </select>
+    </label>
+    <label>
+      {words.cloud}
+      <select class="control" required bind:value={wanted.cloudProvider}>
+        <option value="none">{words.noCloud}</option><option value="lab">{words.labCloud}</option>
+      </select>
+    </label>
   {/if}
   <label>{words.seed} <input class="control" type="number" step="1" placeholder={words.noSeed} bind:value={wanted.seed} /></label>
-  <label class="names"
-    >{words.hosts}
+  <label class="names">
+    {words.hosts}
     <input
       class="control"
       placeholder={words.hostsExample}
@@ -57,8 +57,8 @@
       spellcheck="false"
       required={isBlank}
       bind:value={hostNames}
-    /></label
-  >
+    />
+  </label>
 </div>
 
 <style>

@@ -14,11 +14,11 @@
 <p class="compact-text soft">{panelTexts().link.each}</p>
 <ul class="plain-list flex-wrap compact-text">
   {#each others as other (other)}
-    {@const fault = linkBetween(lab.faults, machine, other)}
+    {const fault = $derived(linkBetween(lab.faults, machine, other))}
     <li>
-      <Button variant="link" onclick={() => router.select({ kind: 'link', machine, other })}>{other}</Button>{#if fault}<span
-          >&nbsp;{linkFaultLabel(fault)}</span
-        >{/if}
+      <Button variant="link" onclick={() => router.select({ kind: 'link', machine, other })}>{other}</Button>{#if fault}<span>
+          &nbsp;{linkFaultLabel(fault)}
+        </span>{/if}
     </li>
   {/each}
 </ul>

@@ -74,9 +74,9 @@
     <RuledList title={words.machine.runs}>
       {#each machine.components as component (component.name)}
         <li>
-          <Button variant="link" onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}
-            >{component.name}</Button
-          >
+          <Button variant="link" onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}>
+            {component.name}
+          </Button>
           <span class="soft"><Icon name={stateStyle(component.state).mark} /> {componentLabel(component)}</span>
         </li>
       {/each}

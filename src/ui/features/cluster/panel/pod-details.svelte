@@ -99,12 +99,12 @@
     </p>{/if}
   <PodEvents {pod} />
   {#if names.length > 1}
-    <label class="compact-text"
-      >{words.pod.container}
-      <select class="control" value={container} onchange={(change) => (picked = change.currentTarget.value)}
-        >{#each names as each (each)}<option>{each}</option>{/each}</select
-      ></label
-    >
+    <label class="compact-text">
+      {words.pod.container}
+      <select class="control" value={container} onchange={(change) => (picked = change.currentTarget.value)}>
+        {#each names as each (each)}<option>{each}</option>{/each}
+      </select>
+    </label>
   {/if}
   {#key container}<LogTail title={words.pod.logOf(container)} read={readLog} grown={Math.floor(lab.nowMs / 2_000)} {way} />{/key}
 </DetailsLayout>

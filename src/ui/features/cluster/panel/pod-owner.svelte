@@ -41,19 +41,22 @@
 {#if plural}
   <p class="breakable">
     {words.belongsTo}
-    <Button variant="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}>{name}</Button
-    >{#if siblings.length > 0}{words.with}
+    <Button variant="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}>
+      {name}
+    </Button>{#if siblings.length > 0}{words.with}
       {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<Button
           variant="link"
-          onclick={() => router.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</Button
-        >{/each}{/if}.
+          onclick={() => router.select({ kind: 'pod', key: keyOf(sibling) })}
+        >
+          {sibling.metadata.name}
+        </Button>{/each}{/if}.
   </p>
 {/if}
 {#if verdict?.node}
   <p>
-    <Button variant="link" disabled={!router.reaches('map')} onclick={() => router.showScene({ show: 'scheduling', pod: keyOf(pod) })}
-      >{reasonTexts().pod.placed(verdict.node)}</Button
-    >
+    <Button variant="link" disabled={!router.reaches('map')} onclick={() => router.showScene({ show: 'scheduling', pod: keyOf(pod) })}>
+      {reasonTexts().pod.placed(verdict.node)}
+    </Button>
   </p>
 {/if}
 

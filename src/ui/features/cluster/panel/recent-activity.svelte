@@ -18,7 +18,7 @@
 {#if spans.length > 0}
   <RuledList {title} isOrdered>
     {#each spans as span (`${span.machine}/${span.spanId}`)}
-      {@const news = name === 'etcd' ? { text: writtenText(span), who: '' } : describeSpan(span)}
+      {const news = $derived(name === 'etcd' ? { text: writtenText(span), who: '' } : describeSpan(span))}
       <li class="small-text">
         <time>{clockText(span.wallMs)}</time> <span class="what truncated" title={news.text}>{news.text}</span>
         {#if news.who}<span class="who truncated">{workTexts().asked(news.who)}</span>{/if}

@@ -60,8 +60,9 @@
   </label>
   {#if canReplay && followed.hops[0]?.span}
     <p class="action wrapping-row">
-      {#if hasBeats}<Button onclick={() => router.openReplay({ of: 'beats', traceId: followed.traceId })}>{beatTexts().player.onMap}</Button
-        >{/if}
+      {#if hasBeats}<Button onclick={() => router.openReplay({ of: 'beats', traceId: followed.traceId })}>
+          {beatTexts().player.onMap}
+        </Button>{/if}
       <Button onclick={() => router.openReplay({ of: 'request', traceId: followed.traceId })}>{replayTexts().player.replayRequest}</Button>
     </p>
   {/if}

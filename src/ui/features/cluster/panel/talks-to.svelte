@@ -23,16 +23,12 @@
   <RuledList title={panelTexts().talks.title}>
     {#each others as other (`${other.machine}/${other.component}`)}
       <li>
-        <Button variant="link" onclick={() => open(other)}
-          >{isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}</Button
-        >
-        <span class="soft"
-          >{isBalancer(other)
-            ? ''
-            : other.machine === machine.name
-              ? panelTexts().talks.sameMachine
-              : panelTexts().talks.on(other.machine)}</span
-        >
+        <Button variant="link" onclick={() => open(other)}>
+          {isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}
+        </Button>
+        <span class="soft">
+          {isBalancer(other) ? '' : other.machine === machine.name ? panelTexts().talks.sameMachine : panelTexts().talks.on(other.machine)}
+        </span>
         <span class="about soft">{other.about}</span>
       </li>
     {/each}

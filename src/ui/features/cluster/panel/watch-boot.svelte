@@ -44,7 +44,7 @@
 </script>
 
 {#if view.lab && !parameters.readonly && !learning.session}
-  {@const { lab } = view}
+  {const lab = $derived(view.lab)}
   <div class="keep">
     <p>
       <Button onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</Button>

@@ -74,8 +74,8 @@
   bind:index
 >
   {#snippet tools()}
-    {#if election}<Button variant="quiet" data-does="replay-detail" onclick={() => router.openReplay({ of: 'election' })}
-        >{texts.detailed}</Button
-      >{:else}<span></span>{/if}
+    {#if election}<Button variant="quiet" data-does="replay-detail" onclick={() => router.openReplay({ of: 'election' })}>
+        {texts.detailed}
+      </Button>{:else}<span></span>{/if}
   {/snippet}
 </BeatStepper>

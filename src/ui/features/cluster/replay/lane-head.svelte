@@ -28,19 +28,23 @@
 
 <div class="lane" style:width="{width}px">
   <p
-    class={laneState?.tone}
-    class:hatched={laneState?.tone === 'down'}
-    class:stacked={width < WIDE_PX}
-    class:icon-above={width < ICON_PX && !laneState}
-    class:narrow={width < MACHINE_PX}
+    class={[
+      laneState?.tone,
+      {
+        hatched: laneState?.tone === 'down',
+        stacked: width < WIDE_PX,
+        'icon-above': width < ICON_PX && !laneState,
+        narrow: width < MACHINE_PX,
+      },
+    ]}
     style:--hue={kind && lookOf(kind).hue}
     title={machine}
   >
-    <b
-      >{#if kind}<KindIcon {kind} isQuiet={laneState?.tone === 'down'} />{/if}
+    <b>
+      {#if kind}<KindIcon {kind} isQuiet={laneState?.tone === 'down'} />{/if}
       {lane.name}
-      {#if laneState}<span class="role"><Icon name={mark} /> {laneState.label}</span>{/if}</b
-    >
+      {#if laneState}<span class="role"><Icon name={mark} /> {laneState.label}</span>{/if}
+    </b>
     {#if laneState || width >= MACHINE_PX}<span class="soft">{machine}</span>{/if}
   </p>
 </div>

@@ -26,15 +26,15 @@
   );
 </script>
 
-<div class="message-row" class:future={index > playback.index} class:current={isCurrent}>
+<div class={['message-row', { future: index > playback.index, current: isCurrent }]}>
   <svg width={diagram.width} height={row.height} aria-hidden="true">
     {#each diagram.lanes as { id, x } (id)}
-      <path class="lifeline" class:down={step.states?.[id]?.tone === 'down'} d="M{x} 0V{row.height}" />
+      <path class={['lifeline', { down: step.states?.[id]?.tone === 'down' }]} d="M{x} 0V{row.height}" />
     {/each}
     <text class="number" x="20" y="23">{index + 1}</text>
     {#if diagram.hasTimes && timeOf(index) !== timeOf(index - 1)}<text class="time" x="29" y="23">{timeOf(index)}</text>{/if}
     {#each row.arrows as { from, to, y, isLost } (y)}
-      {@const back = Math.sign(from - to) * 8}
+      {const back = $derived(Math.sign(from - to) * 8)}
       {#if isLost}
         <path class="lost" d="M{from} {y}H{to + back}" />
         <path class="cross" d="M{to - 4} {y - 4}l8 8m0 -8l-8 8" />
@@ -46,7 +46,7 @@
     {#if row.label}<text class="label" x={row.label.x} y="16">{row.label.text}</text>{/if}
     {#each row.asides as { text, x } (x)}<text class="aside" {x} y="16">{text}</text>{/each}
     {#each row.marks as { text, x, y, width, isFault }, at (at)}
-      <g class="mark" class:fault={isFault} transform="translate(0 {y})">
+      <g class={['mark', { fault: isFault }]} transform="translate(0 {y})">
         <rect x={x - width / 2} y="6" {width} height="24" rx="12" />
         <text {x} y="22">{text}</text>
       </g>

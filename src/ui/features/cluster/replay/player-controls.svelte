@@ -21,23 +21,28 @@
 </script>
 
 <footer class="flex-row">
-  <Button aria-disabled={playback.index === 0} onclick={() => playback.go(playback.index - 1)}
-    ><Icon name="ChevronLeft" /> {texts.previous}</Button
-  >
-  <Button class="play" onclick={() => playback.toggle()}
-    ><Icon name={playback.isPlaying ? 'Pause' : 'Play'} /> {playback.isPlaying ? texts.pause : texts.play}</Button
-  >
+  <Button aria-disabled={playback.index === 0} onclick={() => playback.go(playback.index - 1)}>
+    <Icon name="ChevronLeft" />
+    {texts.previous}
+  </Button>
+  <Button class="play" onclick={() => playback.toggle()}>
+    <Icon name={playback.isPlaying ? 'Pause' : 'Play'} />
+    {playback.isPlaying ? texts.pause : texts.play}
+  </Button>
   <Button
     variant={!playback.isAtEnd && 'primary'}
     aria-disabled={playback.isAtEnd}
     bind:element={next}
-    onclick={() => playback.go(playback.index + 1)}>{texts.next} <Icon name="ChevronRight" /></Button
+    onclick={() => playback.go(playback.index + 1)}
   >
+    {texts.next}
+    <Icon name="ChevronRight" />
+  </Button>
   <ol class="plain-list fine-print" aria-hidden="true">
     {#each phaseRuns(recording.steps) as { phase, indexes } (indexes[0])}
-      <li style:flex-grow={indexes.length} class:now={indexes.includes(playback.index)} title={phase}>
+      <li style:flex-grow={indexes.length} class={{ now: indexes.includes(playback.index) }} title={phase}>
         <div>
-          {#each indexes as index (index)}<i class:past={index < playback.index} class:now={index === playback.index}></i>{/each}
+          {#each indexes as index (index)}<i class={{ past: index < playback.index, now: index === playback.index }}></i>{/each}
         </div>
         <span class="truncated">{phase}</span>
       </li>

@@ -23,17 +23,18 @@
 </script>
 
 <header class="flex-row">
-  <Button variant="link" onclick={() => router.closeReplay()}
-    ><Icon name="ChevronLeft" /> {learning.lesson ? texts.backToLesson : texts.back}</Button
-  >
+  <Button variant="link" onclick={() => router.closeReplay()}>
+    <Icon name="ChevronLeft" />
+    {learning.lesson ? texts.backToLesson : texts.back}
+  </Button>
   <div class="titles">
     <h2 class="truncated" title={recording.title}>{recording.title}</h2>
     <p class="truncated fine-print">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
   </div>
   {#if traceId}<Button onclick={() => router.openReplay({ of: 'beats', traceId })}>{beatTexts().player.mainSteps}</Button>{/if}
-  {#if router.replay?.of === 'election'}<Button onclick={() => router.openReplay({ of: 'election-steps' })}
-      >{beatTexts().player.mainSteps}</Button
-    >{/if}
+  {#if router.replay?.of === 'election'}<Button onclick={() => router.openReplay({ of: 'election-steps' })}>
+      {beatTexts().player.mainSteps}
+    </Button>{/if}
   <ToggleGroup
     label={texts.recordings}
     items={KINDS}

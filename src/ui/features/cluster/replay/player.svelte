@@ -65,7 +65,7 @@
     --side: 0px !important;
   }
   /*
-   * The lesson stays visible, and so does an embedded lab's time bar, to keep its height. Tone down their primary buttons, so that only the
+   * The lesson stays visible, and so does an embedded lab's timeline, to keep its height. Tone down their primary buttons, so that only the
    * player's stands out.
    */
   :global(#page:has(.replay .control.primary) .lesson-column .control.primary),

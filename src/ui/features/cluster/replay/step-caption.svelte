@@ -30,8 +30,9 @@
       <p class="text">
         {#each parts as part, at (at)}
           {#each terms.get(part) ?? [{ text: part.text, term: undefined }] as { text, term }, piece (piece)}
-            {#if term}<Term id={term} text={text.join('')} isBrief={false} />{:else if part.kind === 'code'}<code>{text.join('')}</code
-              >{:else}{text.join('')}{/if}
+            {#if term}<Term id={term} text={text.join('')} isBrief={false} />{:else if part.kind === 'code'}<code>
+                {text.join('')}
+              </code>{:else}{text.join('')}{/if}
           {/each}
         {/each}
       </p>

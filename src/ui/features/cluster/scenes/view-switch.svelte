@@ -1,7 +1,6 @@
 <!-- Switches among the scenes and, with `hasViews`, among the lab's views. What isn't used often is under More. -->
 <script lang="ts">
   import { frameTexts } from '#texts/en/frame.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
   import { mapTexts } from '#texts/en/map.ts';
   import { timeTexts } from '#texts/en/time.ts';
   import { getViews } from '../../../state/context.ts';
@@ -35,7 +34,7 @@
   const panelItems = $derived(
     panels
       .filter(({ name }) => !hasButtons && name !== 'cluster' && router.reaches(name))
-      .map(({ name, title }) => ({ title: inActiveLanguage(title), onChoose: () => router.open(name) })),
+      .map(({ name, title }) => ({ title: title(), onChoose: () => router.open(name) })),
   );
   const viewItems = $derived(
     others
@@ -76,9 +75,10 @@
   {#each beside as view (view)}{@render link(view, frameTexts().views[view], view === router.stage, () => router.go(view))}{/each}
   {#if items.length > 0}
     <Menu label={texts.more} {items}>
-      {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" bind:element={more} {...props}
-          >{texts.more} <Icon name="ChevronDown" /></Button
-        >{/snippet}
+      {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" bind:element={more} {...props}>
+          {texts.more}
+          <Icon name="ChevronDown" />
+        </Button>{/snippet}
     </Menu>
   {/if}
   {#if isLegendOpen}

@@ -21,7 +21,7 @@
 
 <svg>
   {#each arrows as arrow (`${arrow.from} ${arrow.to}`)}
-    {@const { line, head } = shapes(arrow)}
+    {const { line, head } = $derived(shapes(arrow))}
     <g class={arrow.emphasis} data-from={arrow.from} data-to={arrow.to}><polyline points={line} /><polygon points={head} /></g>
   {/each}
 </svg>

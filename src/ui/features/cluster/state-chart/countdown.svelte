@@ -23,8 +23,8 @@
   <p class="steps fine-print">
     {texts.doubles}
     {#each BACK_OFFS_MS as ms, index (ms)}
-      {@const isLast = index === BACK_OFFS_MS.length - 1}
-      {@const text = delayText(ms).replaceAll(' ', '\u00a0')}
+      {const isLast = $derived(index === BACK_OFFS_MS.length - 1)}
+      {const text = $derived(delayText(ms).replaceAll(' ', '\u00a0'))}
       <svelte:element this={ms === step ? 'b' : 'span'}>{isLast ? texts.atMost(text) : `${text}, `}</svelte:element>
     {/each}
   </p>

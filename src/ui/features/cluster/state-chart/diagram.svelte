@@ -26,12 +26,10 @@
 
 <div class="diagram" aria-hidden="true" style:height="{layout.height * cell.y}px">
   {#each [...graph.parents, ...graph.states] as name (name)}
-    {@const { x, y, width, height } = layout.boxes.get(name)!}
-    {@const isParent = graph.parents.includes(name)}
+    {const { x, y, width, height } = $derived(layout.boxes.get(name)!)}
+    {const isParent = $derived(graph.parents.includes(name))}
     <div
-      class={isParent ? 'parent' : 'box'}
-      class:current={isWithin(current, name)}
-      class:trouble={TROUBLE.test(name)}
+      class={[isParent ? 'parent' : 'box', { current: isWithin(current, name), trouble: TROUBLE.test(name) }]}
       data-state={name}
       style:left="{x * cell.x}px"
       style:top="{y * cell.y}px"
@@ -41,7 +39,7 @@
       {#if isParent}
         <b style:width="{layout.titles.get(name)!.width * cell.x}px">{parentLabel(name)}{layout.marked.has(name) ? '*' : ''}</b>
       {:else}
-        {@const [label, caption] = stateText(lifecycle.kind, name)}
+        {const [label, caption] = $derived(stateText(lifecycle.kind, name))}
         <b>{name === current ? '● ' : ''}{label}{layout.marked.has(name) ? '*' : ''}</b>
         <span>{caption}</span>
       {/if}

@@ -43,7 +43,7 @@
 </script>
 
 <section class="compact-text" aria-label={texts.title} data-lifecycles bind:clientWidth={widthPx}>
-  <h3 class:visually-hidden={subject.kind === 'container'}>{texts.title}</h3>
+  <h3 class={{ 'visually-hidden': subject.kind === 'container' }}>{texts.title}</h3>
   {#if lab.isPast}
     <p class="soft">{texts.notRecorded}</p>
   {:else}

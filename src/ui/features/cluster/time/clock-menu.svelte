@@ -37,10 +37,10 @@
 
 {#if canStep}
   {#each STEPS_MS as ms (ms)}
-    {@const name = texts.step(texts.seconds(ms))}
-    <Button data-does="step" aria-label={name} title={name} aria-disabled={isStepping || undefined} onclick={() => step(ms)}
-      >+{texts.seconds(ms)}</Button
-    >
+    {const name = $derived(texts.step(texts.seconds(ms)))}
+    <Button data-does="step" aria-label={name} title={name} aria-disabled={isStepping || undefined} onclick={() => step(ms)}>
+      +{texts.seconds(ms)}
+    </Button>
   {/each}
 {/if}
 <Popover label={texts.menu}>

@@ -42,9 +42,10 @@
       </label>
     {/if}
     {#if undone}
-      <Button title={undoTexts().redoStep(stepsText(undone.steps))} disabled={undo?.isBusy} onclick={closing(() => undo?.redo())}
-        ><Icon name="Redo" /> {undoTexts().redo}</Button
-      >
+      <Button title={undoTexts().redoStep(stepsText(undone.steps))} disabled={undo?.isBusy} onclick={closing(() => undo?.redo())}>
+        <Icon name="Redo" />
+        {undoTexts().redo}
+      </Button>
     {/if}
     <Button disabled={!latest} onclick={closing(() => latest && showMoment(views, latest))}>{texts.lookBack}</Button>
     {#if mayStopVisitors(views)}<Button onclick={closing(() => stopVisitors(lab))}>{visitorTexts().strip.stop}</Button>{/if}

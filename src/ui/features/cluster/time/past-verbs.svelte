@@ -18,9 +18,9 @@
 </script>
 
 {#snippet goTo(moment: Moment | undefined, name: string, icon: IconName)}
-  <Button aria-label={name} title={name} aria-disabled={!moment} onclick={() => moment && recording.show(moment)}
-    ><Icon name={icon} /></Button
-  >
+  <Button aria-label={name} title={name} aria-disabled={!moment} onclick={() => moment && recording.show(moment)}>
+    <Icon name={icon} />
+  </Button>
 {/snippet}
 
 <div class="controls">
@@ -28,9 +28,9 @@
   {@render goTo(recording.moments[at - 1], timeTexts().earlier, 'ArrowLeft')}
   {@render goTo(recording.moments[at + 1], timeTexts().later, 'ArrowRight')}
   <span class="fine-print">{at + 1}/{recording.moments.length}</span>
-  <span class="visually-hidden" role="status"
-    >{#if recording.shown}{clockText(recording.shown.wallMs)} {factText(recording.shown.fact)}{/if}</span
-  >
+  <span class="visually-hidden" role="status">
+    {#if recording.shown}{clockText(recording.shown.wallMs)} {factText(recording.shown.fact)}{/if}
+  </span>
 </div>
 <div class="clock">
   {#if step}<StepVerbs {step} onChoose={onBack} hasCompare={false} />

@@ -24,9 +24,9 @@
   const compare = ({ snapshot, label }: Step) => compareFrom(views, { snapshot, origin: () => undoTexts().before(textOf(label)) });
 </script>
 
-<Button title={texts.undoesFrom(textOf(step.label))} aria-disabled={!isPossible} onclick={() => choose((chosen) => undo?.goBack(chosen))}
-  >{texts.goBack}</Button
->
+<Button title={texts.undoesFrom(textOf(step.label))} aria-disabled={!isPossible} onclick={() => choose((chosen) => undo?.goBack(chosen))}>
+  {texts.goBack}
+</Button>
 {#if hasCompare && mayCompare(views)}
   <Button aria-disabled={!isPossible} onclick={() => choose(compare)}>{texts.compare}</Button>
 {/if}

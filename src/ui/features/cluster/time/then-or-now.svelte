@@ -1,4 +1,4 @@
-<!-- Renders its children at the moment that is selected on the time bar, or else in the present. -->
+<!-- Renders its children at the moment that is selected on the timeline, or else in the present. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getViews } from '../../../state/context.ts';

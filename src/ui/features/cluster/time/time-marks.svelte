@@ -28,9 +28,7 @@
 
 {#each labels.filter(({ mark }) => !mark.moment) as { mark: { wallMs, isFault }, texts, leftPx, widthPx, isBefore }, at (at)}
   <p
-    class="mark"
-    class:fault={isFault}
-    class:before={isBefore}
+    class={['mark', { fault: isFault, before: isBefore }]}
     title={`${clockText(wallMs)} ${texts.join('\n')}\n${timeTexts().onlyMarkKept}`}
     style:left="{leftPx}px"
     style:width="{widthPx}px"
@@ -40,13 +38,11 @@
 {/each}
 <div role="radiogroup" aria-label={timeTexts().marks} hidden={!lastMoment} bind:this={strip}>
   {#each labels.filter(({ mark }) => mark.moment) as { mark, texts, leftPx, widthPx, isBefore } (mark.moment)}
-    {@const moment = mark.moment!}
+    {const moment = $derived(mark.moment!)}
     <button
-      class="mark"
+      class={['mark', { fault: mark.isFault, before: isBefore }]}
       type="button"
       role="radio"
-      class:fault={mark.isFault}
-      class:before={isBefore}
       aria-checked={moment === recording.shown}
       aria-label="{clockText(moment.wallMs)} {texts[0]}"
       title="{clockText(moment.wallMs)} {texts.join('\n')}"
@@ -55,8 +51,10 @@
       style:left="{leftPx}px"
       style:width="{widthPx}px"
       onclick={() => showMoment(views, moment)}
-      onkeydown={(event) => move(event, moment)}><span class="truncated">{texts[0]}</span></button
+      onkeydown={(event) => move(event, moment)}
     >
+      <span class="truncated">{texts[0]}</span>
+    </button>
   {/each}
 </div>
 

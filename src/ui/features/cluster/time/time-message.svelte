@@ -50,11 +50,14 @@
 </script>
 
 {#if awaited}
-  <Button variant="link" title={texts.giveUp} onclick={() => lab.clock.until.wait(undefined)}
-    >{texts.next[awaited].waiting} <Icon name="X" /></Button
-  >
+  <Button variant="link" title={texts.giveUp} onclick={() => lab.clock.until.wait(undefined)}>
+    {texts.next[awaited].waiting}
+    <Icon name="X" />
+  </Button>
 {/if}
-<p role="status" aria-live={isSpeed ? 'off' : 'polite'} class:warning={outcome && undo?.outcome?.isWarning} title={message}>{message}</p>
+<p role="status" aria-live={isSpeed ? 'off' : 'polite'} class={{ warning: outcome && undo?.outcome?.isWarning }} title={message}>
+  {message}
+</p>
 {#if !message && !awaited}<span class="soft">{otherwise}</span>{/if}
 
 <style>

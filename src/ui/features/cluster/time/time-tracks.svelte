@@ -1,6 +1,7 @@
 <!-- The timeline's axis: a message and the marks in one row, and the visitors' lanes below it. -->
 <script lang="ts">
   import { visitorTexts } from '#texts/en/visitors.ts';
+  import { etcdReach } from '#diagnoses';
   import { getViews } from '../../../state/context.ts';
   import { MINUTE_MS, windowOf } from '../../../model/visitors/lanes.ts';
   import { momentMarks, placeLabels } from '../../../model/visitors/marks.ts';
@@ -27,6 +28,7 @@
   const shown = $derived(windowOf(record ?? { visits: [], changes: [], marks: all }, nowMs, recording.shown?.wallMs));
   const marks = $derived(all.filter(({ wallMs, moment }) => wallMs >= shown.fromMs || (moment && moment === recording.shown)));
   const labels = $derived(placeLabels(marks, shown, widthPx, messagePx));
+  const hasLostQuorum = $derived(record !== undefined && !etcdReach(lab.machines, lab.faults).hasQuorum);
   const length = $derived(visitorTexts().strip.window((shown.toMs - shown.fromMs) / MINUTE_MS));
 </script>
 
@@ -38,7 +40,7 @@
 </div>
 {#if hasLanes}
   <div class={['lanes small-text', record && 'availability']} role="group" aria-label={visitorTexts().strip.label} aria-hidden={!record}>
-    <Lanes {record} {shown} marks={marks.filter(({ isFault }) => isFault)} {widthPx} hidesCause={hidesCause(learning)} />
+    <Lanes {record} {shown} marks={marks.filter(({ isFault }) => isFault)} {widthPx} {hasLostQuorum} hidesCause={hidesCause(learning)} />
   </div>
 {/if}
 

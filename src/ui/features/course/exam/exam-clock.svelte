@@ -22,9 +22,9 @@
 </script>
 
 <p>
-  <b role="timer" aria-label={texts.clock} class:soon={warning}
-    >{seconds >= 3600 ? `${Math.floor(seconds / 3600)}:` : ''}{pad(seconds / 60)}:{pad(seconds)}</b
-  >
+  <b role="timer" aria-label={texts.clock} class={{ soon: warning }}>
+    {seconds >= 3600 ? `${Math.floor(seconds / 3600)}:` : ''}{pad(seconds / 60)}:{pad(seconds)}
+  </b>
   <span class="soft">{texts.left}</span>
   <span class="visually-hidden" role="status">{warning ? texts.soon(warning) : ''}</span>
 </p>

@@ -29,7 +29,7 @@
 </script>
 
 {#if record}
-  {@const task = taskOf(record, views.learning.task)}
+  {const task = $derived(taskOf(record, views.learning.task))}
   <section
     class="lesson-column"
     aria-label={examTexts().kinds[record.kind]}

@@ -26,14 +26,16 @@
   {#each record.items as { isBegun, isFlagged }, at (at)}
     <button
       type="button"
-      class:begun={isBegun}
-      class:flagged={isFlagged}
+      class={{ begun: isBegun, flagged: isFlagged }}
       aria-current={at === record.at ? 'step' : undefined}
       aria-label={[placeOf(at), isBegun && (isTest ? texts.answered : texts.visited), isFlagged && texts.flagged]
         .filter(Boolean)
         .join(', ')}
-      onclick={() => view.go(at)}><Icon name={isFlagged ? 'Flag' : ''} /> {at + 1}</button
+      onclick={() => view.go(at)}
     >
+      <Icon name={isFlagged ? 'Flag' : ''} />
+      {at + 1}
+    </button>
   {/each}
 </div>
 

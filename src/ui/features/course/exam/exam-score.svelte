@@ -33,22 +33,22 @@
   </p>
   <h2 tabindex="-1" data-score {@attach (heading) => heading.focus()}>
     {texts.percent(percent)}
-    <span class="exam-tone" class:good={isPassed}><Icon name={isPassed ? 'Check' : 'X'} /> {isPassed ? texts.passed : texts.failed}</span>
+    <span class={['exam-tone', { good: isPassed }]}><Icon name={isPassed ? 'Check' : 'X'} /> {isPassed ? texts.passed : texts.failed}</span>
   </h2>
-  <div class="meter total" class:low={!isPassed} style:--share="{percent}%" style:--mark="{PASS_MARK}%">
+  <div class={['meter total', { low: !isPassed }]} style:--share="{percent}%" style:--mark="{PASS_MARK}%">
     <b>{texts.passMark(PASS_MARK)}</b>
   </div>
   <p class="note fine-print">{isTest ? texts.noQuizPrediction : texts.noPrediction}</p>
   <h3>{isTest ? texts.byPart : texts.byDomain}</h3>
   {#each groups as { group, points, of } (group)}
     <p class="group">
-      <span
-        >{groupName(record, group)}
-        {#if group === weakest}<span class="exam-tone partly">· {texts.weakest}</span>{/if}</span
-      >
+      <span>
+        {groupName(record, group)}
+        {#if group === weakest}<span class="exam-tone partly">· {texts.weakest}</span>{/if}
+      </span>
       <b>{texts.share(shown(points), shown(of))}</b>
     </p>
-    <div class="meter" class:low={(100 * points) / of < PASS_MARK} style:--share="{(100 * points) / of}%"></div>
+    <div class={['meter', { low: (100 * points) / of < PASS_MARK }]} style:--share="{(100 * points) / of}%"></div>
   {/each}
   {#if !views.parameters.readonly}
     <div class="exam-row next">

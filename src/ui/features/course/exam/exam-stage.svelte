@@ -32,7 +32,7 @@
   $effect(() => router.nameTopic(frameTexts().views.exam));
 </script>
 
-<div class="exam" class:wide={result}>
+<div class={['exam', { wide: result }]}>
   {#if result}{#key result.startedMs}<ExamResult record={result} />{/key}
   {:else if open?.endedMs !== undefined}<ExamGrading record={open} />
   {:else if open?.kind === 'architecture'}<ExamQuestion record={open} />

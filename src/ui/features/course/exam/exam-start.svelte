@@ -35,7 +35,7 @@
 {#if learning.course}
   <div class="home-card">
     {#if view.running}
-      {@const isOver = view.exam.leftMs === 0}
+      {const isOver = $derived(view.exam.leftMs === 0)}
       <div class="flex-column" data-exam="running">
         <div class="exam-row apart">
           <h3>{kinds[view.running.kind]}</h3>
@@ -43,9 +43,9 @@
         </div>
         <p class="soft">{view.exam.hasMoved ? texts.moved : isOver ? texts.ended : texts.running}</p>
         <div class="exam-row">
-          <Button variant="primary" disabled={parameters.readonly} onclick={() => view.resume()}
-            >{isOver ? texts.grade : texts.resume}</Button
-          >
+          <Button variant="primary" disabled={parameters.readonly} onclick={() => view.resume()}>
+            {isOver ? texts.grade : texts.resume}
+          </Button>
           <Button disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</Button>
         </div>
       </div>
@@ -70,9 +70,9 @@
             chosen={length}
             onChoose={(each) => (length = each)}
           />
-          <Button aria-describedby="{id}-title {id}-about" disabled={parameters.readonly} onclick={() => view.start(length)}
-            >{texts.begin}</Button
-          >
+          <Button aria-describedby="{id}-title {id}-about" disabled={parameters.readonly} onclick={() => view.start(length)}>
+            {texts.begin}
+          </Button>
         </div>
         <p class="fine-print" role="status">{view.isStarting ? texts.drawing : texts.rule}</p>
       </div>
@@ -82,12 +82,12 @@
       <details class="lesson-more rule">
         <summary>{texts.earlier} ({view.exam.results.length})</summary>
         {#each view.exam.results as record (record.startedMs)}
-          {@const { percent, isPassed } = examScore(record)}
+          {const { percent, isPassed } = $derived(examScore(record))}
           <p class="exam-row">
-            <Button variant="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}
-              >{kinds[record.kind]}, {dates.format(record.startedMs)}</Button
-            >
-            <span class="exam-tone" class:good={isPassed}>{result.percent(percent)} · {isPassed ? result.passed : result.failed}</span>
+            <Button variant="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}>
+              {kinds[record.kind]}, {dates.format(record.startedMs)}
+            </Button>
+            <span class={['exam-tone', { good: isPassed }]}>{result.percent(percent)} · {isPassed ? result.passed : result.failed}</span>
           </p>
         {/each}
       </details>
@@ -95,7 +95,7 @@
   </div>
 {/if}
 {#if isDiscarding}
-  {@const answers = [{ id: 'discard', label: texts.confirmDiscard, isDestructive: true }]}
+  {const answers = $derived([{ id: 'discard', label: texts.confirmDiscard, isDestructive: true }])}
   <QuestionDialog question={{ title: texts.discardTitle, lines: [texts.discardMeans], answers }} {onClose} />
 {/if}
 

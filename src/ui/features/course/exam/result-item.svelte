@@ -48,7 +48,7 @@
       {#await loading then task}<Marked text={task?.title ?? (question ? textsOf(question).ask : id)} />{:catch}{id}{/await}
     </span>
     <span class="group fine-print">{groupName(record, group)}</span>
-    <span class="exam-tone" class:good={points === of} class:partly={points > 0 && points < of}>
+    <span class={['exam-tone', { good: points === of, partly: points > 0 && points < of }]}>
       <Icon name={points === of ? 'Check' : points > 0 ? 'Contrast' : 'X'} />
       {texts.points(points, of)}
     </span>
@@ -56,8 +56,8 @@
   <div class="body">
     {#await loading then task}
       {#if task}
-        {@const missed = task.checks.flatMap(({ id, points }) =>
-          points > 0 ? { id, text: id, passed: false, points: 0, of: points } : [],
+        {const missed = $derived(
+          task.checks.flatMap(({ id, points }) => (points > 0 ? { id, text: id, passed: false, points: 0, of: points } : [])),
         )}
         {#if !grade}<Notice>{isBegun ? texts.notGraded : texts.notVisited}</Notice>{/if}
         <div class="goal"><Blocks blocks={task.text} at={0} /></div>
@@ -67,7 +67,7 @@
           {/if}
         </GradedTask>
       {:else if question}
-        {@const { choices } = textsOf(question)}
+        {const { choices } = $derived(textsOf(question))}
         <p><Marked text={choice === undefined ? texts.notAnswered : `${componentTexts().yourAnswer}: ${choices[choice] ?? choice}`} /></p>
         <QuizExplanation {path} {question} verdict="{componentTexts().rightAnswer}: {choices[question.answer]}." isLinked />
       {:else}<p>{texts.gone}</p>{/if}

@@ -1,6 +1,8 @@
-<!-- One of the handbook's diagrams, with its caption. -->
+<!-- One of the handbook's diagrams, with its caption and a link to the live figure of the same name. -->
 <script lang="ts">
+  import { activeLanguage } from '#texts/active-language.svelte.ts';
   import type { FigureId } from '#texts/handbook-pages.ts';
+  import Icon from '../../../components/icon.svelte';
   import { clusterOf } from '../../../state/lab/shown-picture.svelte.ts';
   import ClusterPicture from '../../cluster/map/cluster-picture.svelte';
   import { FIGURES } from './figures.ts';
@@ -18,7 +20,13 @@
     tilePx={36}
     {...drawn}
   />
-  <figcaption class="soft">{caption}</figcaption>
+  <figcaption class="soft">
+    {caption}
+    <a class="link" href="?figure={id}&lang={activeLanguage()}" target="_blank" rel="noopener">
+      {handbookTexts().liveFigure}
+      <Icon name="ExternalLink" />
+    </a>
+  </figcaption>
 </figure>
 
 <style>
@@ -32,6 +40,11 @@
     figure > :global(.cluster-picture) {
       width: calc(100% + 2 * var(--s4));
       margin-inline: calc(-1 * var(--s4));
+    }
+  }
+  @media print {
+    a {
+      display: none;
     }
   }
   figcaption {

@@ -22,8 +22,8 @@
 <h2 data-topic="glossary" tabindex="-1">{handbookTexts().glossary}</h2>
 <dl>
   {#each entries as { id, name, says, topic, docs } (id)}
-    {@const kind = kindOfTerm(id as TermId)}
-    <div data-topic={termTopic(id)} tabindex="-1" class:named={router.topic === termTopic(id)}>
+    {const kind = $derived(kindOfTerm(id as TermId))}
+    <div data-topic={termTopic(id)} tabindex="-1" class={{ named: router.topic === termTopic(id) }}>
       <dt>
         {#if kind}<KindChip {kind}>{name}</KindChip>{:else}{name}{/if}
       </dt>

@@ -29,13 +29,13 @@
 {:else if 'pairs' in block}
   <dl>
     {#each block.pairs as [name, says] (name)}
-      <div class:command={name.startsWith('`')}>
+      <div class={{ command: name.startsWith('`') }}>
         <dt>
           {#if /^`[^`]+`$/.test(name)}
             <!-- A flag stays in one piece when the command wraps. -->
-            <code
-              >{#each name.slice(1, -1).split(/(?= )/) as word, at (at)}{word.startsWith(' ') ? ' ' : ''}<i>{word.trim()}</i>{/each}</code
-            >
+            <code>
+              {#each name.slice(1, -1).split(/(?= )/) as word, at (at)}{word.startsWith(' ') ? ' ' : ''}<i>{word.trim()}</i>{/each}
+            </code>
           {:else}{@render prose(name)}{/if}
         </dt>
         <dd>{@render prose(says)}</dd>
@@ -43,17 +43,17 @@
     {/each}
   </dl>
 {:else if 'table' in block}
-  {@const [head = [], ...rows] = block.table}
+  {const [head = [], ...rows] = $derived(block.table)}
   <table>
-    <thead
-      ><tr
-        >{#each head as cell, at (at)}<th>{cell}</th>{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        {#each head as cell, at (at)}<th>{cell}</th>{/each}
+      </tr>
+    </thead>
     <tbody>
-      {#each rows as row (row)}<tr
-          >{#each row as cell, at (at)}<td>{cell}</td>{/each}</tr
-        >{/each}
+      {#each rows as row (row)}<tr>
+          {#each row as cell, at (at)}<td>{cell}</td>{/each}
+        </tr>{/each}
     </tbody>
   </table>
 {:else if 'figure' in block}

@@ -18,9 +18,9 @@
 
 <h2 data-topic={id} tabindex="-1">{texts.title}</h2>
 {#each Object.entries(texts.sections) as [section, [title, ...blocks]] (section)}
-  {@const reading = READING[`${id}/${section}`]}
-  {@const lessons = (reading?.lessons ?? []).flatMap((lesson) => heads.find((head) => head.id === lesson) ?? [])}
-  {@const mentions = firstMentions(blocks, activeGlossary())}
+  {const reading = $derived(READING[`${id}/${section}`])}
+  {const lessons = $derived((reading?.lessons ?? []).flatMap((lesson) => heads.find((head) => head.id === lesson) ?? []))}
+  {const mentions = $derived(firstMentions(blocks, activeGlossary()))}
   <h3 data-topic="{id}/{section}" tabindex="-1">{title}</h3>
   {#each blocks as block, at (at)}<HandbookBlock {block} {mentions} />{/each}
   {#if reading?.lessons}

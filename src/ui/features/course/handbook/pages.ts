@@ -1,10 +1,7 @@
-/** The handbook's pages and texts in the page's language. Both languages load together, and only with the handbook. */
-import { german as germanChapter } from '#texts/de/handbook-chapter.ts';
-import { german as germanReference } from '#texts/de/handbook-reference.ts';
-import { german } from '#texts/de/handbook.ts';
-import { english as englishChapter } from '#texts/en/handbook-chapter.ts';
-import { english as englishReference } from '#texts/en/handbook-reference.ts';
-import { english } from '#texts/en/handbook.ts';
+/** The handbook's pages and texts in the page's language. All languages load together, and only with the handbook. */
+import { HANDBOOK_CHAPTER } from '#texts/en/handbook-chapter.ts';
+import { HANDBOOK_REFERENCE } from '#texts/en/handbook-reference.ts';
+import { HANDBOOK_TEXTS } from '#texts/en/handbook.ts';
 import { helpTexts } from '#texts/en/help.ts';
 import { inActiveLanguage } from '#texts/languages.ts';
 import type { HandbookBlock, PageTexts } from '#texts/handbook-pages.ts';
@@ -13,8 +10,8 @@ export type Pages = Readonly<Record<string, PageTexts>>;
 
 /** The pages about Kubernetes and the map in reading order, without the glossary. */
 export const activePages = (): Pages => ({
-  ...inActiveLanguage<Pages>({ en: englishChapter, de: germanChapter }, 'handbookChapter'),
-  ...inActiveLanguage<Pages>({ en: englishReference, de: germanReference }, 'handbookReference'),
+  ...inActiveLanguage<Pages>(HANDBOOK_CHAPTER, 'handbookChapter'),
+  ...inActiveLanguage<Pages>(HANDBOOK_REFERENCE, 'handbookReference'),
 });
 
 /** The pages about the lab itself. */
@@ -36,7 +33,7 @@ export function labPages(): Pages {
   };
 }
 
-export const handbookTexts = (): typeof english => inActiveLanguage({ en: english, de: german }, 'handbook');
+export const handbookTexts = (): typeof HANDBOOK_TEXTS.en => inActiveLanguage(HANDBOOK_TEXTS, 'handbook');
 
 /** Returns every text of a block, including its inline markup. */
 export function stringsOf(block: HandbookBlock): readonly string[] {

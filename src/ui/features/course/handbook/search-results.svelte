@@ -38,16 +38,18 @@
   </h2>
 </div>
 {#await loading then search}
-  {@const results = search(query)}
+  {const results = $derived(search(query))}
   {#if results.length === 0}<p>{texts.noResults}</p>{/if}
   <ol class="results">
     {#each results as { topic, page, title, excerpt, course, guide } (topic)}
       <li lang={guide && 'en'}>
-        <b
-          >{#if course}<Button variant="link" onclick={() => (course.kind === 'lesson' ? openLesson : openTask)(views, course.id)}
-              ><Marked text={title} /></Button
-            >{:else if guide}<GuideLink to={guide}>{title}</GuideLink>{:else}<a class="link" href="#handbook/{topic}">{title}</a>{/if}</b
-        >
+        <b>
+          {#if course}<Button variant="link" onclick={() => (course.kind === 'lesson' ? openLesson : openTask)(views, course.id)}>
+              <Marked text={title} />
+            </Button>{:else if guide}<GuideLink to={guide}>{title}</GuideLink>{:else}<a class="link" href="#handbook/{topic}">
+              {title}
+            </a>{/if}
+        </b>
         <span class="soft">· {page}</span>
         {#if excerpt}<p><Marked text={excerpt} /></p>{/if}
       </li>

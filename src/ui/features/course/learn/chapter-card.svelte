@@ -11,7 +11,7 @@
 
 <h2 class="home-heading">
   {homeTexts().tracks['first-chapter'].title}
-  {#if heads.every(({ id }) => path.isDone(id))}<span data-finished><Icon name="Check" /> {homeTexts().path.done}</span>{/if}
+  {#if path.isChapterDone}<span data-finished><Icon name="Check" /> {homeTexts().path.done}</span>{/if}
 </h2>
 <div class="home-card" data-chapter><LessonList {path} {heads} isBrief /></div>
 

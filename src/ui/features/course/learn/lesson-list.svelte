@@ -15,8 +15,8 @@
 
 <ol class="home-list">
   {#each heads as head (head.id)}
-    {@const { id, title, question } = head}
-    {@const progress = path.progressOf(id)}
+    {const { id, title, question } = $derived(head)}
+    {const progress = $derived(path.progressOf(id))}
     <ListItem
       mark={path.placeOf(id)?.place ?? '+'}
       isDone={path.isDone(id) && !isTaskOpen(head, progress)}

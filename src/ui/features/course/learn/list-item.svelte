@@ -17,13 +17,13 @@
 
 <li>
   <button type="button" aria-current={isCurrent ? 'step' : undefined} {onclick}>
-    <span class="mark lesson-mark" class:done={isDone} aria-hidden="true"
-      >{#if isDone}<Icon name="Check" />{:else}{mark}{/if}</span
-    >
-    <span class="words breakable"
-      ><b>{title}</b>
-      {#if detail}<small class="fine-print">{detail}</small>{/if}</span
-    >
+    <span class={['mark lesson-mark', { done: isDone }]} aria-hidden="true">
+      {#if isDone}<Icon name="Check" />{:else}{mark}{/if}
+    </span>
+    <span class="words breakable">
+      <b>{title}</b>
+      {#if detail}<small class="fine-print">{detail}</small>{/if}
+    </span>
     <small class="fine-print">{status}</small>
   </button>
 </li>

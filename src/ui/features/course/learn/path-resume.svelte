@@ -24,15 +24,15 @@
 
 <div class="home-card resume">
   {#if next}
-    {@const core = path.placeOf(next.id)}
-    {@const name = homeTexts().tracks[trackOf(next.part)].title}
+    {const core = $derived(path.placeOf(next.id))}
+    {const name = $derived(homeTexts().tracks[trackOf(next.part)].title)}
     <SmallMap about={next.about} />
     <div>
       <p class="soft">{core ? texts.place(name, core.place, core.count) : texts.advanced(name)}</p>
       <h2>{next.title}</h2>
       <p class="step">
         {#await lesson}{@render summary(next.question, next.minutes)}{:then whole}
-          {@const at = progress ? latestOf(progress).passed.length : 0}
+          {const at = $derived(progress ? latestOf(progress).passed.length : 0)}
           {#if whole?.steps[at]}
             {texts.step(at + 1, whole.steps.length, whole.steps[at].title)}
             <span class="soft length">{texts.left(Math.ceil(next.minutes * (1 - at / whole.steps.length)))}</span>

@@ -14,7 +14,7 @@
 </script>
 
 <span class="cells" aria-hidden="true">
-  {#each core as { id } (id)}<span class:done={path.isDone(id)} class:now={next?.id === id}></span>{/each}
+  {#each core as { id } (id)}<span class={{ done: path.isDone(id), now: next?.id === id }}></span>{/each}
 </span>
 <p>
   {#if core.some(({ id }) => path.progressOf(id))}

@@ -15,9 +15,10 @@
 </script>
 
 {#snippet link(text: string, topic: string)}
-  <Button variant="link" aria-describedby="track-{track}" onclick={() => router.go('learn', topic)}
-    >{text} <Icon name="ChevronRight" /></Button
-  >
+  <Button variant="link" aria-describedby="track-{track}" onclick={() => router.go('learn', topic)}>
+    {text}
+    <Icon name="ChevronRight" />
+  </Button>
 {/snippet}
 
 <div class="home-card" data-track={track}>

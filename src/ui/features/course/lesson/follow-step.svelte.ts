@@ -15,7 +15,7 @@ import { checklistOf, markedSpots, rowResults } from '../steps/step-results.ts';
 import { stepSpots } from './step-spots.ts';
 
 /**
- * A step shows the time bar if it waits for a condition with a timeout longer than this, or for a fixed time of at least half of this. The
+ * A step shows the timeline if it waits for a condition with a timeout longer than this, or for a fixed time of at least half of this. The
  * threshold for a timeout is higher because a condition usually becomes true long before it times out.
  */
 const LONG_WAIT_MS = 60_000;
@@ -100,7 +100,7 @@ function followReplay({ router, layout, parameters }: Views, view: LessonView): 
   });
 }
 
-/** Returns whether the step needs the time bar. Once the bar has appeared, it stays until the next step. */
+/** Returns whether the step needs the timeline. Once it has appeared, it stays until the next step. */
 function followTime({ lab, router, parameters, layout }: Views, view: LessonView): () => boolean {
   let usedAt = $state(-1);
   $effect(() => {
@@ -111,11 +111,11 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     [...(view.step?.solutions[0] ?? []), ...(view.step?.act?.plays ?? [])].some(
       (play) => play.do === 'fault' || (play.do === 'wait' && (play.until ? play.ms > LONG_WAIT_MS : play.ms >= LONG_WAIT_MS / 2)),
     );
-  // Always show the time bar in a teacher's own lesson, whose text may ask the learner to pause or undo.
+  // Always show the timeline in a teacher's own lesson, whose text may ask the learner to pause or undo.
   const isTeachers = isOwnLesson(view.lesson.id);
   return () =>
     isTeachers ||
-    view.isTimeBarWanted ||
+    view.isTimelineWanted ||
     view.now.checks.some(({ isSpoiled }) => isSpoiled) ||
     usedAt === view.at ||
     lab.clock.chosenRate !== 1 ||
@@ -214,11 +214,11 @@ export function followStep(views: Views, view: LessonView): void {
   });
   followHeights(views, view);
   followFocus(views, view);
-  const hasTimeBar = followTime(views, view);
+  const hasTimeline = followTime(views, view);
   $effect(() =>
     learning.showStep({
       isPassed: view.isPassed,
-      hasTimeBar: hasTimeBar(),
+      hasTimeline: hasTimeline(),
       hasVisitors: showsVisitors(view.lesson, view.at),
       startMs: view.startMs,
       etcd: view.step?.scene?.etcd,

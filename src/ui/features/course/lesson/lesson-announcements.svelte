@@ -54,7 +54,7 @@
   {#if mark && !headline}<CurrentMark {mark} />{:else}
     <p>
       {#if headline}<b><Icon name="Lightbulb" /> <Marked text={headline} /></b>
-      {:else if passed}<Icon name="Check" /> {passed}
+      {:else if passed && view.hasResult}<Icon name="Check" /> {passed}
       {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
       {:else if task}<Line parts={task.parts} {at} isPlain />
       {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}

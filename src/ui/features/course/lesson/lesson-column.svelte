@@ -34,9 +34,8 @@
   const view = getLesson();
   const { at, now, step, lesson } = $derived(view);
   const texts = $derived(learnTexts());
-  const chapter = $derived(parameters.embed ? [] : path.coreOf('first-chapter'));
-  const endsChapter = $derived(chapter.at(-1)?.id === lesson.id);
-  const endTitle = $derived(endsChapter && chapter.every(({ id }) => path.isDone(id)) ? texts.end.chapter.title : texts.end.title);
+  const endsChapter = $derived(!parameters.embed && path.coreOf('first-chapter').at(-1)?.id === lesson.id);
+  const endTitle = $derived(endsChapter && path.isChapterDone ? texts.end.chapter.title : texts.end.title);
   let isMenuOpen = $state(learning.isAuthoring);
   let body = $state<HTMLElement>();
   followStep(views, view);
@@ -83,8 +82,10 @@
   {#if view.file && (layout.isCompact || !layout.isEditorInFront)}<Button
       class="lesson-button"
       data-does="file"
-      onclick={() => view.actions.showFile()}>{texts.lesson.openFile(view.file)}</Button
+      onclick={() => view.actions.showFile()}
     >
+      {texts.lesson.openFile(view.file)}
+    </Button>
   {/if}
 {/snippet}
 {#snippet head()}<LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />{/snippet}
@@ -109,8 +110,9 @@
         class="lesson-button"
         onclick={() =>
           openLesson(views, lesson.id, views.learning.attempt?.subject.isResumed ? undefined : Math.min(at + 1, lesson.steps.length))}
-        >{texts.lesson.retry}</Button
       >
+        {texts.lesson.retry}
+      </Button>
     {/if}
     {#key at}
       <div lang={textLanguage(lesson)} data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
@@ -126,9 +128,9 @@
         {#if view.hasSummary}
           {#if !endsChapter}<PredictionList />{/if}
           <div class="lesson-summary" tabindex="-1">
-            <LessonRecap {lesson}
-              >{#if endsChapter}<ChapterEnd />{/if}</LessonRecap
-            >
+            <LessonRecap {lesson}>
+              {#if endsChapter}<ChapterEnd />{/if}
+            </LessonRecap>
             {#if !parameters.embed}<NextLesson {path} />{/if}
             {#if !parameters.readonly && !lesson.variant}
               <Button variant="link" data-does="start-over" onclick={() => view.restart()}>{texts.end.again}</Button>

@@ -33,7 +33,8 @@
     if (tasksLeft[0] === 'guess') return view.isPrediction ? texts.predict : texts.answer;
     const commands = tasksLeft.filter((task) => task !== 'act' && task !== 'guess' && !view.runs.runOf(task)?.isRunning).length;
     const checks = view.isOpen ? now.checks.filter(({ passed }) => !passed).length : 0;
-    return commands > 0 ? texts.commandsLeft(commands) : checks > 0 ? texts.checksLeft(checks) : '';
+    if (commands > 0 && !view.isResumed) return texts.commandsLeft(commands);
+    return checks > 0 ? texts.checksLeft(checks) : '';
   });
 
   /** Handles Continue. It ignores the second click of a double click, which would land on the next step's button. */
@@ -59,9 +60,10 @@
     <Button variant="quiet" class="summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</Button>
   {/if}
   <span class="left fine-print" data-left>
-    {#if unread.isBelow}<Button variant="primary" data-does="scroll" onclick={unread.show}
-        >{texts.scroll} <Icon name="ChevronDown" /></Button
-      >{:else}{left}{/if}
+    {#if unread.isBelow}<Button variant="primary" data-does="scroll" onclick={unread.show}>
+        {texts.scroll}
+        <Icon name="ChevronDown" />
+      </Button>{:else}{left}{/if}
   </span>
   {#if view.hasSummary}
     <NextLesson {path} isBrief />
@@ -71,8 +73,10 @@
       data-does="continue"
       aria-disabled={!isUnlocked}
       data-in-replay={replay ? '' : undefined}
-      onclick={proceed}>{label}</Button
+      onclick={proceed}
     >
+      {label}
+    </Button>
   {/if}
 </div>
 
@@ -103,6 +107,10 @@
   }
   :global(#page .tabbed) .foot :global(.quiet) {
     min-width: auto;
+  }
+  /* While the footer offers to scroll down, a list or a command doesn't offer it too. */
+  :global(.lesson-column:has([data-does='scroll']) [data-more='bottom']) {
+    display: none;
   }
   :global(.tabbed) .foot {
     padding-block: var(--s1);

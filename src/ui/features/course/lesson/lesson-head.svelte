@@ -19,12 +19,13 @@
   const place = $derived(core ? texts.place(core.place, core.count) : path.deeper.some((head) => head.id === id) ? texts.deeper : '');
 </script>
 
-<div class="head" class:compact={layout.isCompact} class:short={layout.isShort}>
+<div class={['head', { compact: layout.isCompact, short: layout.isShort }]}>
   <div class="row flex-row">
     {#if !parameters.embed}
-      <Button variant="link" data-does="all" onclick={() => router.go('learn')}
-        ><Icon name="ChevronLeft" /> {frameTexts().views.learn}</Button
-      >
+      <Button variant="link" data-does="all" onclick={() => router.go('learn')}>
+        <Icon name="ChevronLeft" />
+        {frameTexts().views.learn}
+      </Button>
     {/if}
     <div class="title flex-wrap">
       <h2 class="truncated" lang={textLanguage(view.lesson)} {title}>{title}</h2>
@@ -37,8 +38,10 @@
       aria-label={texts.menu}
       title={texts.menu}
       aria-expanded={isMenuOpen}
-      onclick={() => onMenu(!isMenuOpen)}><Icon name="Ellipsis" /></Button
+      onclick={() => onMenu(!isMenuOpen)}
     >
+      <Icon name="Ellipsis" />
+    </Button>
   </div>
   <Stepper />
 </div>

@@ -35,14 +35,16 @@
   {#if view.step && !parameters.readonly && !view.hasSummary}
     <Button data-does="reset" aria-disabled={!view.isPrepared} onclick={resetStep}>{learnTexts().foot.reset}</Button>
   {/if}
-  {#if !parameters.readonly}<Button onclick={() => view.restart()}
-      >{view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}</Button
-    >{/if}
-  {#if (learning.hidesTimeBar || view.isTimeBarWanted) && !parameters.isConfined}<Button
-      data-does="time-bar"
-      aria-pressed={view.isTimeBarWanted}
-      onclick={() => (view.isTimeBarWanted = !view.isTimeBarWanted)}>{texts.timeBar}</Button
-    >{/if}
+  {#if !parameters.readonly}<Button onclick={() => view.restart()}>
+      {view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}
+    </Button>{/if}
+  {#if (learning.hidesTimeline || view.isTimelineWanted) && !parameters.isConfined}<Button
+      data-does="timeline"
+      aria-pressed={view.isTimelineWanted}
+      onclick={() => (view.isTimelineWanted = !view.isTimelineWanted)}
+    >
+      {texts.timeBar}
+    </Button>{/if}
   {#if !parameters.readonly && recovered.listed.length > 0}<RecoveredButton />{/if}
   {#if !parameters.embed}
     <Button onclick={leave}>{texts.leave}</Button>

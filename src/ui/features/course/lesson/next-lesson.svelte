@@ -3,7 +3,7 @@
   With `isBrief`, it renders only the first suggestion's button, for the footer. Otherwise it renders the card with the other buttons.
 -->
 <script lang="ts">
-  import { trackOf, FIND_THE_FAULT, isFaultSolved, isOwnLesson } from '#lessons';
+  import { trackOf, FIND_THE_FAULT, isFaultSolved, isOwnLesson, type LessonHead } from '#lessons';
   import { homeTexts } from '#texts/en/home.ts';
   import { learnTexts } from '#texts/en/learn.ts';
   import { reviewTexts } from '#texts/en/review.ts';
@@ -62,8 +62,16 @@
     return { does: 'quiz', lead, title: quiz.title(parts[part].title), button: quiz.take, open: () => router.go('learn', quizTopic(part)) };
   }
 
+  /** The first chapter is left only from its last lesson, also when its finished lessons are reopened. */
+  function lessonToOffer(): LessonHead | undefined {
+    const chapter = path.coreOf('first-chapter');
+    const at = chapter.findIndex(({ id }) => id === view.lesson.id);
+    const leavesChapter = at >= 0 && path.next?.part !== 'first-chapter';
+    return leavesChapter ? (chapter[at + 1] ?? path.next) : path.next;
+  }
+
   function lessonOffer(): Offer | undefined {
-    const { next } = path;
+    const next = lessonToOffer();
     if (parameters.embed || !next) return undefined;
     const { place, deeper } = learnTexts().lesson;
     const at = path.placeOf(next.id);
@@ -111,9 +119,10 @@
         <Button data-does={does} {title} onclick={open}>{button}</Button>
       {/each}
     {:else}
-      <Button variant={view.mayLead && 'primary'} data-does={first.does} title={first.title} onclick={first.open}
-        >{first.button} <Icon name="ArrowRight" /></Button
-      >{/if}
+      <Button variant={view.mayLead && 'primary'} data-does={first.does} title={first.title} onclick={first.open}>
+        {first.button}
+        <Icon name="ArrowRight" />
+      </Button>{/if}
   </div>
 {:else if !isBrief && path.heads.length > 0}<p>{homeTexts().path.allDone}</p>{/if}
 

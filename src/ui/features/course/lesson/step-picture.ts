@@ -28,7 +28,7 @@ export function stepPicture(lesson: Lesson, at: number, isAsking = false): StepP
   return {
     parts: parts?.filter(isDrawn),
     pointedAt: pointedAt.flatMap(({ target }) => (isAmongParts(target) ? [] : fixedPart(target) || [])).filter(isDrawn),
-    details: scene?.details ?? (keepsDetails ? TILE_DETAILS : []),
+    details: scene?.details?.filter(isDrawn) ?? (keepsDetails ? TILE_DETAILS : []),
     hasVisitors: showsVisitors(lesson, at),
   };
 }

@@ -31,9 +31,9 @@
 
 <ol class="plain-list" aria-label={texts.lesson.steps} {@attach revealCurrent}>
   {#each [...lesson.steps, undefined] as step, at (at)}
-    {@const isPassed = step ? at < reached : isEndPassed}
-    {@const name = step ? `${texts.step.of(at + 1, lesson.steps.length)}: ${step.title}` : endName}
-    <li class="flex-row" class:passed={isPassed}>
+    {const isPassed = $derived(step ? at < reached : isEndPassed)}
+    {const name = $derived(step ? `${texts.step.of(at + 1, lesson.steps.length)}: ${step.title}` : endName)}
+    <li class={['flex-row', { passed: isPassed }]}>
       <button
         class="fine-print"
         type="button"
@@ -43,9 +43,10 @@
         data-goto={at + 1}
         disabled={(at > reached && !(mayJump && !step)) || !view.isPrepared}
         onclick={() => go(at)}
-        >{#if isPassed}<Icon name="Check" />{:else if step}{at + 1}{/if}
-        {step ? '' : endName}</button
       >
+        {#if isPassed}<Icon name="Check" />{:else if step}{at + 1}{/if}
+        {step ? '' : endName}
+      </button>
     </li>
   {/each}
 </ol>

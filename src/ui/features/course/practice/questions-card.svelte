@@ -24,7 +24,7 @@
   <p class="soft">{texts.questionsLead}</p>
   <div class="home-rows">
     {#each Object.keys(QUESTIONS) as QuizPart[] as part (part)}
-      {@const best = path.quizzes.get(part)?.best}
+      {const best = $derived(path.quizzes.get(part)?.best)}
       <button type="button" class="home-row" onclick={() => router.go('practice', quizTopic(part))}>
         <span>{parts[part].title} <Icon name="ChevronRight" /></span>
         <span class="soft">{best ? quiz.best(best.right, best.questions) : quiz.questions(QUESTIONS[part].length)}</span>

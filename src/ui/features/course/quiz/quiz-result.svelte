@@ -23,7 +23,7 @@
   <h4>{texts.missed}</h4>
   <ul class="plain-list">
     {#each run.missed as question (question.id)}
-      {@const { ask, choices } = textsOf(question)}
+      {const { ask, choices } = $derived(textsOf(question))}
       <li>
         <Marked text={ask} />
         <QuizExplanation {path} {question} verdict="{choices[question.answer]}." isLinked />

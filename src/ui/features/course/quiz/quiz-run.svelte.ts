@@ -1,7 +1,6 @@
 /** One run through a quiz: the current question, the answers so far, and saving them. */
 import { timeAfter, type Course, type QuizSitting } from '#lessons';
-import { german } from '#texts/de/quiz-questions.ts';
-import { english } from '#texts/en/quiz-questions.ts';
+import { QUIZ_QUESTIONS } from '#texts/en/quiz-questions.ts';
 import { inActiveLanguage } from '#texts/languages.ts';
 import { QUESTIONS, type Question, type QuizPart } from './questions.ts';
 
@@ -11,7 +10,7 @@ interface QuestionTexts {
   readonly why: string;
 }
 
-export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage({ en: english, de: german }, 'quizQuestions')[id];
+export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage(QUIZ_QUESTIONS, 'quizQuestions')[id];
 
 /** Returns a question's choices, rotated by `places` positions. */
 export function rotated(question: Question, places: number): readonly (readonly [id: string, text: string])[] {

@@ -22,8 +22,9 @@
 {:else}
   <button type="button" class="home-row stacked" data-review onclick={() => router.go(router.stage, REVIEW_TOPIC)}>
     <span>{due > 0 ? texts.start : texts.early} <Icon name="ChevronRight" /></span>
-    <span class="soft">{due > 0 ? `${texts.due(due)} · ${texts.minutes(Math.ceil(due / QUESTIONS_PER_MINUTE))}` : texts.nextDue(days)}</span
-    >
+    <span class="soft">
+      {due > 0 ? `${texts.due(due)} · ${texts.minutes(Math.ceil(due / QUESTIONS_PER_MINUTE))}` : texts.nextDue(days)}
+    </span>
   </button>
 {/if}
 

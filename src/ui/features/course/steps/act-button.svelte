@@ -6,7 +6,7 @@
   import { ageText } from '../../../model/lab-clock.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
-  import { focusNext } from './step-focus.ts';
+  import { focusNext, reveal } from './step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
@@ -18,6 +18,8 @@
   const texts = $derived(learnTexts().step);
   const isNext = $derived(view.tasksLeft[0] === 'act');
   const isDisabled = $derived(!view.isOpen || view.needsGuess || now.isActing);
+  /** A short wait runs at real speed. */
+  const isForwarding = $derived(view.isPrepared && now.forwardSinceMs !== undefined && lab.clock.status.rate > 1);
   let button = $state<HTMLElement>();
 
   async function act(): Promise<void> {
@@ -40,6 +42,9 @@
   <Line parts={says} at={view.at} isPlain />
 </Button>
 {#if view.needsGuess}<p class="soft">{texts.guessFirst}</p>{/if}
-{#if view.isPrepared && now.forwardSinceMs !== undefined}
-  <Notice tone="info" role="timer">{texts.forward(ageText(lab.nowMs - now.forwardSinceMs))}</Notice>
-{:else if view.isOpen && now.isActing}<Notice tone="info">{texts.acting}</Notice>{/if}
+{#if isForwarding || (view.isOpen && now.isActing)}
+  <div {@attach (progress) => reveal(progress)}>
+    {#if isForwarding}<Notice tone="info" role="timer">{texts.forward(ageText(lab.nowMs - now.forwardSinceMs!))}</Notice>
+    {:else}<Notice tone="info">{texts.acting}</Notice>{/if}
+  </div>
+{/if}

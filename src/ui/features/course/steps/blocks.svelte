@@ -22,20 +22,20 @@
     {#if block.kind === 'paragraph'}
       <p class="read"><Line parts={block.parts} {at} {chips} /></p>
     {:else if block.kind === 'heading'}
-      <svelte:element this={`h${Math.min(6, Math.max(4, block.depth + 1))}`} class="heading"
-        ><Line parts={block.parts} {at} {chips} /></svelte:element
-      >
+      <svelte:element this={`h${Math.min(6, Math.max(4, block.depth + 1))}`} class="heading">
+        <Line parts={block.parts} {at} {chips} />
+      </svelte:element>
     {:else if block.kind === 'details'}
       <details class="lesson-more" data-disclosure open={block.isOpen || !hasCluster}>
-        <summary
-          >{#if block.summary.length > 0}<Line parts={block.summary} {at} isPlain />{:else}{learnTexts().markdown.details}{/if}</summary
-        >
+        <summary>
+          {#if block.summary.length > 0}<Line parts={block.summary} {at} isPlain />{:else}{learnTexts().markdown.details}{/if}
+        </summary>
         {@render text(block.blocks)}
       </details>
     {:else if block.kind === 'list'}
       <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="read list" start={block.start}>
-        {#each block.items as parts, item (item)}{@const checked = block.checked?.[item] ?? undefined}
-          <li class:boxed={checked !== undefined && !block.isOrdered}>
+        {#each block.items as parts, item (item)}{const checked = $derived(block.checked?.[item] ?? undefined)}
+          <li class={{ boxed: checked !== undefined && !block.isOrdered }}>
             {#if checked !== undefined}<input type="checkbox" {checked} aria-label={lineText(parts)} />{/if}
             <Line {parts} {at} {chips} />{@render text(block.nested?.[item] ?? [])}
           </li>{/each}
@@ -47,16 +47,15 @@
     {:else if block.kind === 'table'}
       <div class="table">
         <table>
-          <thead
-            ><tr
-              >{#each block.head as parts, cell (cell)}<th style:text-align={block.align?.[cell]}><Line {parts} {at} {chips} /></th
-                >{/each}</tr
-            ></thead
-          >
+          <thead>
+            <tr>
+              {#each block.head as parts, cell (cell)}<th style:text-align={block.align?.[cell]}><Line {parts} {at} {chips} /></th>{/each}
+            </tr>
+          </thead>
           <tbody>
-            {#each block.rows as cells, row (row)}<tr
-                >{#each cells as parts, cell (cell)}<td style:text-align={block.align?.[cell]}><Line {parts} {at} {chips} /></td>{/each}</tr
-              >{/each}
+            {#each block.rows as cells, row (row)}<tr>
+                {#each cells as parts, cell (cell)}<td style:text-align={block.align?.[cell]}><Line {parts} {at} {chips} /></td>{/each}
+              </tr>{/each}
           </tbody>
         </table>
       </div>

@@ -58,9 +58,9 @@
 
 <ul class="plain-list" aria-label={texts.checks.label} data-checks>
   {#each step.checks as check, index (check.id)}
-    {@const standing = standingOf(index)}
-    {@const explanation = check === explained?.check && !hasSpoiled ? explained.explanation : undefined}
-    {@const cause = check === firstOpen ? (why ?? whyChanged) : undefined}
+    {const standing = $derived(standingOf(index))}
+    {const explanation = $derived(check === explained?.check && !hasSpoiled ? explained.explanation : undefined)}
+    {const cause = $derived(check === firstOpen ? (why ?? whyChanged) : undefined)}
     <li class={standing}>
       <span class="mark" aria-hidden="true"><Icon name={MARKS[standing]} /></span>
       <div>

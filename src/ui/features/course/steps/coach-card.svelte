@@ -68,9 +68,9 @@
     <section class="coach breakable" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
       <header>
         <p class="title"><Marked text={message.title} /></p>
-        <button type="button" class="dismiss soft" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}
-          ><Icon name="X" /></button
-        >
+        <button type="button" class="dismiss soft" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}>
+          <Icon name="X" />
+        </button>
       </header>
       {#if 'typed' in advice && advice.typed.some(({ isMarked }) => isMarked)}<CoachLines
           typed={advice.typed}
@@ -87,11 +87,11 @@
       {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
       {#if advice.fix.do !== 'nothing' && (advice.fix.do !== 'paste' || view.hasTerminal)}
         <!-- Disable a paste while a program is running, because the program would read the line as its input. -->
-        {@const isBlocked = isBusy || (advice.fix.do === 'paste' && tracker?.status === 'running')}
+        {const isBlocked = $derived(isBusy || (advice.fix.do === 'paste' && tracker?.status === 'running'))}
         <div class="fixes flex-wrap">
-          <Button variant="primary" disabled={isBlocked} onclick={() => choose(advice.fix)}
-            >{mustLogOut ? texts.fixes.logOut : fixLabel(advice, at, texts)}</Button
-          >
+          <Button variant="primary" disabled={isBlocked} onclick={() => choose(advice.fix)}>
+            {mustLogOut ? texts.fixes.logOut : fixLabel(advice, at, texts)}
+          </Button>
           {#if 'play' in advice.fix && advice.kind !== 'idle'}
             <Button onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</Button>
           {/if}

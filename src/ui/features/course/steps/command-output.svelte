@@ -3,6 +3,7 @@
   import { tick } from 'svelte';
   import { learnTexts } from '#texts/en/learn.ts';
   import MarkNumber from '../../../components/mark-number.svelte';
+  import { getViews } from '../../../state/context.ts';
   import { badgeText } from '../../../state/terminals/terminal-mark.ts';
   import { TableWidth } from '../../workbench/terminal/table-width.ts';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -20,6 +21,7 @@
   }
 
   const { output, marks }: { output: string; marks: readonly StepMark[] } = $props();
+  const { layout } = getViews();
   const view = getLesson();
   const lines = $derived(output.split('\n').slice(-LINES_MAX));
   const columns = $derived.by(() => {
@@ -61,21 +63,30 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-<div class="output" role="group" aria-label={learnTexts().command.output} tabindex="0" data-output {@attach followSelection}>
+<div
+  class={['output', { 'below-picture': layout.hasPictureInStep }]}
+  role="group"
+  aria-label={learnTexts().command.output}
+  tabindex="0"
+  data-output
+  {@attach followSelection}
+>
   <div class="lines" style:--columns={columns}>
     {#each lines as line, at (at)}
-      {@const stretches = byLine[at]}
+      {const stretches = $derived(byLine[at])}
       {#if stretches}
         <div class="marked">
           <span class="gutter"><MarkNumber>{badgeText(stretches)}</MarkNumber></span>
-          <samp
-            >{#each piecesOf(line, stretches) as { text, numbers }, index (index)}{#if numbers}<mark
+          <samp>
+            {#each piecesOf(line, stretches) as { text, numbers }, index (index)}{#if numbers}<mark
                   data-mark={numbers}
-                  data-mark-words={text}>{text}</mark
-                >{:else}{text}{/if}{/each}</samp
-          >
+                  data-mark-words={text}
+                >
+                  {text}
+                </mark>{:else}{text}{/if}{/each}
+          </samp>
         </div>
-      {:else}<samp>{line}</samp>{/if}
+      {:else}<div><span class="gutter"></span><samp>{line}</samp></div>{/if}
     {/each}
   </div>
 </div>
@@ -92,23 +103,25 @@
     color-scheme: dark;
     font: var(--text-small) / 20px var(--mono);
   }
+  /* The text has only a third of the screen there. In a taller box, a highlight could stay out of view. */
+  .below-picture {
+    max-height: 28vh;
+  }
   .lines {
     min-width: calc((var(--columns) + 1) * 1ch + 30px);
   }
+  .lines > div {
+    display: flex;
+    background: var(--term);
+  }
   samp {
-    display: block;
     min-height: 20px;
-    padding-left: 30px;
     font: inherit;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  .marked {
-    display: flex;
+  .lines > .marked {
     background: var(--mark-row);
-  }
-  .marked samp {
-    padding: 0;
   }
   .gutter {
     --mark-size: 19px;

@@ -2,7 +2,17 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import { chainedIn, hasFailed, isSameCommand, needsRepeat, setsOwnPace, type Command, type LessonSession } from '#lessons';
+import {
+  chainedIn,
+  hasFailed,
+  isSameCommand,
+  needsRepeat,
+  setsOwnPace,
+  standingOf,
+  type Command,
+  type LessonSession,
+  type Standing,
+} from '#lessons';
 import { CommandRunner, TICK_MS } from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
@@ -45,8 +55,7 @@ interface ShownStep {
 interface Run {
   readonly block: Command | undefined;
   readonly mistiming: 'early' | 'late' | undefined;
-  /** How the run before this one went. */
-  readonly earlier: 'none' | 'flawed' | 'counted';
+  readonly earlier: Standing;
   readonly command: ShellCommand;
   readonly shell: Shell | undefined;
   /** The lab time at which the run began. */
@@ -177,8 +186,18 @@ export class CommandRuns {
 
   enqueue(key: string): void {
     if (this.#queue.length === 0) this.#waitingSinceMs = this.#nowMs;
-    if (!this.isBusy(key)) void this.#runner.add([key], key);
+    const held = this.#heldAfter(key);
+    this.#dequeue(held);
+    for (const each of [key, ...held]) if (!this.isBusy(each)) void this.#runner.add([each], each);
     this.#followRunner();
+  }
+
+  /** While the queue waits for the cluster, returns its commands that come after this one in the step. They may be waiting for it. */
+  #heldAfter(key: string): readonly string[] {
+    const placeOf = (wanted: string): number => this.#step.commands.findIndex((each) => each.key === wanted);
+    const first = this.#step.commands.find((each) => each.key === this.#queue[0]);
+    const isHeld = first !== undefined && (first.line === undefined || !this.#session.isReady(first.block));
+    return isHeld ? this.#queue.filter((each) => placeOf(each) > placeOf(key)) : [];
   }
 
   /** Takes a command out of the queue, or interrupts it. */
@@ -254,11 +273,10 @@ export class CommandRuns {
 
   #recordRun(key: string, command: ShellCommand): void {
     this.#waitingSinceMs = this.#nowMs;
-    const standing = this.counts(key) ? 'counted' : 'flawed';
     this.#runs.set(key, {
       block: this.#step.commands.find((each) => each.key === key)?.block,
       mistiming: this.#step.mistiming(key),
-      earlier: this.#runs.has(key) ? standing : 'none',
+      earlier: standingOf(this.#runs.has(key), this.counts(key)),
       command,
       shell: this.#views.terminals.front,
       atMs: this.#nowMs,

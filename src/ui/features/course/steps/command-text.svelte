@@ -19,11 +19,11 @@
   }
 </script>
 
-<code {id} style:line-height="{ROW_PX}px" bind:clientHeight={heightPx} bind:clientWidth={widthPx} {@attach findSplitWord}
-  >{#each lines as line, at (at)}<span class="row"
-      >{#each line.split(/(\s+)/) as part, index (index)}{#if part.trim()}<span class="word">{part}</span>{:else}{part}{/if}{/each}</span
-    >{/each}{#if heightPx >= 2 * ROW_PX}<MoreCue of="lines" />{/if}</code
->
+<code {id} style:line-height="{ROW_PX}px" bind:clientHeight={heightPx} bind:clientWidth={widthPx} {@attach findSplitWord}>
+  {#each lines as line, at (at)}<span class="row">
+      {#each line.split(/(\s+)/) as part, index (index)}{#if part.trim()}<span class="word">{part}</span>{:else}{part}{/if}{/each}
+    </span>{/each}{#if heightPx >= 2 * ROW_PX}<MoreCue of="lines" />{/if}
+</code>
 {#if isOneWrappedLine || hasSplitWord}
   <p class="fine-print">
     {#if isOneWrappedLine}{texts.oneLine}{/if}

@@ -11,7 +11,10 @@
   const { lab, terminals } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().command);
-  const says = $derived((obstacle === 'ready' && block.output?.ready?.says) || texts.waits[obstacle]);
+  const says = $derived.by(() => {
+    if (obstacle !== 'ready') return texts.waits[obstacle];
+    return view.tasksLeft.indexOf(key) > 0 ? texts.waits.earlier : block.output?.ready?.says || texts.waits.ready;
+  });
   const fixes = {
     paused: () => lab.clock.setPaused(false),
     busy: () => terminals.front?.interrupt(),

@@ -1,7 +1,7 @@
 <!-- One command with its Run button. Below it are the explanations of its marked output, or the reason why it's waiting. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { hasFailed, type Command } from '#lessons';
+  import { hasFailed, INTERRUPTED, type Command } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
   import CommandOutput from './command-output.svelte';
   import CommandWait from './command-wait.svelte';
@@ -16,7 +16,6 @@
 
   /** For this long after Run, a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
-  const INTERRUPTED = 130;
 
   const { block, at }: { block: Command; at: number } = $props();
   const view = getLesson();
@@ -83,9 +82,10 @@
           aria-describedby={id}
           bind:element={button}
           {onclick}
-          ><Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
-          {label}</Button
         >
+          <Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
+          {label}
+        </Button>
       {/if}
     </div>
     {#if key !== undefined}
@@ -98,7 +98,7 @@
         {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
       </div>
       {#if output !== ''}<CommandOutput {output} {marks} />{/if}
-      {#if note}<p class="fine-print" data-flaw={flaw} class:failed={isFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
+      {#if note}<p class={['fine-print', { failed: isFailed && run?.exitCode !== INTERRUPTED }]} data-flaw={flaw}>{note}</p>{/if}
     {/if}
   </div>
   {#if marks.length > 0}<MarkSentences {marks} />{:else if hasNotes}<MarkNotes {block} {at} />{/if}

@@ -22,8 +22,10 @@
   <MarkNumber>{mark.number}</MarkNumber>
   <p>
     <Line parts={mark.sentence} at={view.at} isPlain />
-    {#if view.marks.selection?.isGone}{texts.gone}{:else if view.isPassed && !next}<b><Icon name="Check" /> {learnTexts().step.complete}</b
-      >{/if}
+    {#if view.marks.selection?.isGone}{texts.gone}{:else if view.hasResult && !next}<b>
+        <Icon name="Check" />
+        {learnTexts().step.complete}
+      </b>{/if}
   </p>
 </div>
 {#if found.length > 1}

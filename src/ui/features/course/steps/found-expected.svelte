@@ -24,7 +24,7 @@
     )}{:else}{text}{/if}
 {/snippet}
 
-<div class="explanation breakable" class:interim={isInterim} data-explanation>
+<div class={['explanation breakable', { interim: isInterim }]} data-explanation>
   <dl>
     <dt class="soft">{isInterim ? texts.soFar : texts.found}</dt>
     <dd data-found>{@render value(found)}</dd>

@@ -2,12 +2,11 @@
 <script lang="ts">
   import type { Answer, Guess } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
-  import type { Spot } from '../../../model/spots.ts';
+  import type { MapItem, Spot } from '../../../model/spots.ts';
   import { getViews } from '../../../state/context.ts';
-  import { steady } from '../../../state/updates/steady.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
-  import { mapItemAt } from './map-targets.ts';
+  import MapQuestion from './map-question.svelte';
 
   interface Props {
     guess: Extract<Guess, { kind: 'rows' }>;
@@ -20,6 +19,7 @@
   const view = getLesson();
   const [markedId, unmarkedId] = $derived(guess.choices.map(({ id }) => id));
   const marked = $derived(guess.rows.map((_, row) => Array.isArray(answer) && answer[row] === markedId));
+  const spots = $derived(guess.rows.map(({ id }, row): Spot => ({ target: id, emphasis: marked[row] ? 'chosen' : 'choice' })));
   const isNone = $derived(answer !== undefined && !marked.includes(true));
   const isAsking = $derived(view.isOpen && !parameters.readonly);
   const answerOf = (marks: readonly boolean[]): string[] => marks.map((isMarked) => (isMarked ? markedId! : unmarkedId!));
@@ -29,35 +29,20 @@
     give(next.includes(true) ? answerOf(next) : undefined);
   }
 
-  const question = $derived.by(
-    steady(() => ({
-      hint: learnTexts().guess.onMap.several,
-      spots: guess.rows.map(({ id }, row): Spot => ({ target: id, emphasis: marked[row] ? 'chosen' : 'choice' })),
-    })),
-  );
-  $effect(() => {
-    if (!isAsking) return;
-    spotlight.question = question;
-    return () => (spotlight.question = undefined);
-  });
-
-  /** Takes a click before its tile does, which would open Details. */
-  function markClicked(event: MouseEvent): void {
-    if (!isAsking || !(event.target instanceof Element)) return;
-    const clicked = mapItemAt(event.target.closest('[data-spot=choice], [data-spot=chosen]'));
+  function markClicked(clicked: MapItem): boolean {
     const row = guess.rows.findIndex(({ id }) => spotlight.matches(id, clicked));
-    if (row < 0) return;
-    event.stopPropagation();
-    toggle(row);
+    if (row >= 0) toggle(row);
+    return row >= 0;
   }
 </script>
 
-<svelte:document onclickcapture={markClicked} />
+{#if isAsking}<MapQuestion hint={learnTexts().guess.onMap.several} {spots} choose={markClicked} />{/if}
 <div>
   {#each guess.rows as { id, says }, row (id)}
-    <label data-choice={id}
-      ><input type="checkbox" checked={marked[row]} onchange={() => toggle(row)} /> <Line parts={says} {at} isPlain /></label
-    >
+    <label data-choice={id}>
+      <input type="checkbox" checked={marked[row]} onchange={() => toggle(row)} />
+      <Line parts={says} {at} isPlain />
+    </label>
   {/each}
   <label>
     <input type="checkbox" checked={isNone} onchange={() => give(isNone ? undefined : answerOf(marked.map(() => false)))} />

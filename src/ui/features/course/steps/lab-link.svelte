@@ -16,8 +16,10 @@
     class="link"
     title={target}
     onclick={follow}
-    onkeydown={({ key }) => key === 'Enter' && follow()}>{@render children()}</span
-  >{:else}{@render children()}{/if}
+    onkeydown={({ key }) => key === 'Enter' && follow()}
+  >
+    {@render children()}
+  </span>{:else}{@render children()}{/if}
 
 <style>
   span {

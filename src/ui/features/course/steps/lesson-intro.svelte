@@ -11,7 +11,7 @@
 
 <div class="intro" data-intro>
   {#if lesson.objectives.length > 0}
-    <details class="lesson-more" class:lesson-about={foldsObjectives} open={!foldsObjectives}>
+    <details class={['lesson-more', { 'lesson-about': foldsObjectives }]} open={!foldsObjectives}>
       <summary>{learnTexts().lesson.objectives}</summary>
       <ul>
         {#each lesson.objectives as parts, index (index)}<li><Line {parts} at={0} /></li>{/each}

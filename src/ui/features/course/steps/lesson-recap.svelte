@@ -43,9 +43,9 @@
       <div class="surface">
         <h4>{texts.docs}</h4>
         {#each lesson.docs as { title, address }, index (index)}
-          <a class="link" href={address} target="_blank" rel="noreferrer"
-            >{title}{#if isPrinted}: {address}{:else}&nbsp;<Icon name="ExternalLink" />{/if}</a
-          >
+          <a class="link" href={address} target="_blank" rel="noreferrer">
+            {title}{#if isPrinted}: {address}{:else}&nbsp;<Icon name="ExternalLink" />{/if}
+          </a>
         {/each}
         {#if !isPrinted}<small class="fine-print">{texts.newTab}</small>{/if}
       </div>

@@ -134,7 +134,7 @@
   {#if hasScene}{@render scene()}<Blocks blocks={text.slice(sceneAt, to)} {at} passage={text} />{/if}
 {/snippet}
 
-<div bind:this={root} class:folded={isFinished && !isUnfolded}>
+<div bind:this={root} class={{ folded: isFinished && !isUnfolded }}>
   <div class="work">{@render blocks(0, before.guess, sceneAt < before.guess)}</div>
   {#if step.guess}<Prediction guess={step.guess} />{/if}
   {#if isFinished}

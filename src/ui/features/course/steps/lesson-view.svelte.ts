@@ -8,6 +8,7 @@ import { fillPlaceholders } from '#code-blocks';
 import {
   commandsIn,
   isTooEarly,
+  remainingTasks,
   readsGuess,
   stepAt,
   type Advice,
@@ -73,9 +74,11 @@ export class LessonView {
   readonly #terms: TermMarks;
   #chosen = $state(0);
   hasSkippedYourTurn = $state(false);
-  isTimeBarWanted = $state(false);
+  isTimelineWanted = $state(false);
   /** The index of the step whose result the learner has seen or asked for, or -1. */
   #revealedAt = $state(-1);
+  /** The step that was partly done when the lesson opened, or -1. */
+  #resumedAt = $state<number>();
   /** The furthest step that has been on screen since the cluster was last restored. */
   #furthest = $state(0);
   readonly #passedTimes = new PassedTimes();
@@ -112,6 +115,9 @@ export class LessonView {
           this.now.step,
         )),
     );
+    $effect(() => {
+      if (this.isPrepared) this.#resumedAt ??= this.now.checks.some(({ passed }) => passed) ? this.now.step : -1;
+    });
     this.#passedTimes.follow(
       () => (this.isPrepared ? this.now.step + Number(this.now.yourTurn === 'passed') : undefined),
       () => views.lab.lab?.time.now ?? 0,
@@ -154,7 +160,7 @@ export class LessonView {
       const button = before === 'button' ? this.lesson.steps[step]?.act?.says : undefined;
       // Fill in the label now, because its values can change once the button has acted.
       const label = button && plainInline(button, (text) => this.text(text, step));
-      this.#views.lab.undo.add(info, () => label ?? learnTexts().undo.step(step + 1), before === 'step');
+      this.#views.lab.undo.add(info, () => label ?? this.lesson.steps[step]?.title ?? learnTexts().undo.step(step + 1), before === 'step');
     }
   }
 
@@ -209,7 +215,7 @@ export class LessonView {
       ...this.keysIn(text.slice(before.act)),
     ];
     // Nothing is left to do if the learner has passed the step without its button or any of its commands.
-    const hasPressed = this.actions.pressedAt === this.at;
+    const { hasPressed } = this.actions;
     if (isPassed && !hasPressed && !tasks.some((key) => this.runs.runOf(key))) return [];
     // Whether a command is a watch that comes right before the step's button, and so keeps running while the learner clicks that button.
     const staysOpen = (key: string): boolean =>
@@ -218,12 +224,16 @@ export class LessonView {
       !!step.act;
     const isDone = (task: StepTask): boolean =>
       task === 'act' ? this.isOpen && this.now.hasActed : this.runs.counts(task) && (!this.runs.isBusy(task) || staysOpen(task));
-    // What comes before the button can't be made up for once the button has changed the cluster.
     const isButtonDone = step.act !== undefined && (isPassed ? hasPressed : isDone('act'));
     const firstOpen = isButtonDone ? tasks.length - this.keysIn(text.slice(before.act)).length : 0;
-    const lastDone = tasks.findLastIndex(isDone);
-    const left = tasks.filter((task, at) => task !== 'guess' && at >= firstOpen && (at > lastDone || this.runs.needsRepeat(task)));
+    const needsRepeat = (task: StepTask): boolean => this.runs.needsRepeat(task);
+    const left = remainingTasks(tasks, { isDone, needsRepeat, firstOpen }).filter((task) => task !== 'guess');
     return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
+  }
+
+  /** Whether the step on screen began before a reload. Its checks are stored, but not which of its commands have run. */
+  get isResumed(): boolean {
+    return this.at === this.#resumedAt;
   }
 
   get isPrepared(): boolean {
@@ -340,7 +350,7 @@ export class LessonView {
   }
 
   /**
-   * Whether a lesson button may be styled as primary. A screen has only one primary button, and those of a paused or rewound time bar,
+   * Whether a lesson button may be styled as primary. A screen has only one primary button, and those of a paused or rewound timeline,
    * of Compare and of the coach take priority.
    */
   get mayLead(): boolean {

@@ -39,26 +39,27 @@
         {#if term}<Term id={term} text={view.text(text, at)} isBrief={isPredicting} />{:else}{view.text(text, at)}{/if}
       {/each}
     {:else if 'text' in part}
-      {#if part.kind === 'code'}<code class:flag={String(part.text[0]).startsWith('-')}>{view.text(part.text, at)}</code>{:else}{view.text(
-          part.text,
-          at,
-        )}{/if}{#if part.command && open?.hasTerminal}<InlineRun command={part.command} />{/if}
+      {#if part.kind === 'code'}<code class={{ flag: String(part.text[0]).startsWith('-') }}>
+          {view.text(part.text, at)}
+        </code>{:else}{view.text(part.text, at)}{/if}{#if part.command && open?.hasTerminal}<InlineRun command={part.command} />{/if}
     {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
-    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}
-        >{@render line(part.parts)}</svelte:element
-      >
+    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}>
+        {@render line(part.parts)}
+      </svelte:element>
     {:else if part.kind === 'file' || (part.kind === 'link' && isLocalUrl(part.address))}
       {#if isPlain || paper?.hasCluster === false}{@render line(part.parts)}{:else}<LabLink
-          target={part.kind === 'file' ? part.path : part.address}>{@render line(part.parts)}</LabLink
-        >{/if}
-    {:else if part.kind === 'see' && !isPlain}<MapName target={part.target} text={plain(part.parts)} isChip={isChip(part)} {isPredicting}
-        >{@render line(part.parts)}</MapName
-      >
-    {:else if part.kind === 'link' && !isPlain}<a class="link" href={part.address} target="_blank" rel="noreferrer"
-        >{@render line(part.parts)}</a
-      >
+          target={part.kind === 'file' ? part.path : part.address}
+        >
+          {@render line(part.parts)}
+        </LabLink>{/if}
+    {:else if part.kind === 'see' && !isPlain}<MapName target={part.target} text={plain(part.parts)} isChip={isChip(part)} {isPredicting}>
+        {@render line(part.parts)}
+      </MapName>
+    {:else if part.kind === 'link' && !isPlain}<a class="link" href={part.address} target="_blank" rel="noreferrer">
+        {@render line(part.parts)}
+      </a>
     {:else}{@render line(part.parts)}{/if}
   {/each}
 {/snippet}

@@ -1,4 +1,4 @@
-<!-- Offers a question's choices in the picture, and takes the clicks on them. It draws nothing itself. -->
+<!-- Lets the learner answer a question whose choices have targets, by clicking them in the picture. -->
 <script lang="ts">
   import { lineText, type Guess } from '#lessons';
   import { learnTexts } from '#texts/en/learn.ts';
@@ -7,9 +7,8 @@
   import { mapItems } from '../../../model/map-items.ts';
   import type { MapItem, Spot } from '../../../model/spots.ts';
   import { getViews } from '../../../state/context.ts';
-  import { steady } from '../../../state/updates/steady.ts';
   import { getLesson } from './lesson-view.svelte.ts';
-  import { mapItemAt } from './map-targets.ts';
+  import MapQuestion from './map-question.svelte';
 
   interface Props {
     guess: Extract<Guess, { choices: unknown }>;
@@ -34,27 +33,15 @@
     if (says === undefined) return texts.one;
     return openRow < 0 ? texts.again(says) : texts.row(row + 1, rows.length, says);
   });
-  const question = $derived.by(
-    steady(() => ({
-      hint,
-      spots: choices.flatMap(({ id, targets }) =>
-        targets.map((target): Spot => ({ target, emphasis: chosen.includes(id) ? 'chosen' : 'choice' })),
-      ),
-    })),
+  const spots = $derived(
+    choices.flatMap(({ id, targets }) => targets.map((target): Spot => ({ target, emphasis: chosen.includes(id) ? 'chosen' : 'choice' }))),
   );
-  $effect(() => {
-    spotlight.question = question;
-    return () => (spotlight.question = undefined);
-  });
 
   const isSame = (a: MapItem, b: MapItem): boolean =>
     a.machine === b.machine &&
     (b.isMachine ? a.isMachine === true : a.pod === b.pod && (b.pod !== undefined || a.component === b.component));
 
-  /** Takes a click before its tile does, which would open Details. */
-  function answer(event: MouseEvent): void {
-    const clicked = event.target instanceof Element && mapItemAt(event.target.closest('[data-spot=choice], [data-spot=chosen]'));
-    if (!clicked) return;
+  function answer(clicked: MapItem): boolean {
     const all = mapItems(lab.drawn.machines.values(), lab.drawn.pods.all, lab.drawn.spec?.topology);
     const matched = choices.map(({ id, targets }) => ({
       id,
@@ -65,13 +52,13 @@
     const id =
       choiceOnClick(matched, item, chosen[at]) ??
       choices.find(({ targets }) => targets.some((target) => spotlight.matches(target, clicked)))?.id;
-    if (id === undefined) return;
-    event.stopPropagation();
+    if (id === undefined) return false;
     nextRow = at + 1 < rows.length ? at + 1 : 0;
     choose(id, at);
     // In the list, the focus says which row is next.
     if (rows.length > 0) announce(() => hint);
+    return true;
   }
 </script>
 
-<svelte:document onclickcapture={answer} />
+<MapQuestion {hint} {spots} choose={answer} />

@@ -39,5 +39,7 @@
 
 {#if !open || (term && !kind)}{@render name()}{:else if term}<Term id={term} {text} isBrief={isPredicting} chip={name} />{:else}<SeeLink
     target={target === 'kubectl' ? 'workstation' : target}
-    isOneWord={text.length <= WHOLE_MAX && !text.includes(' ')}>{@render name()}</SeeLink
-  >{/if}
+    isOneWord={text.length <= WHOLE_MAX && !text.includes(' ')}
+  >
+    {@render name()}
+  </SeeLink>{/if}

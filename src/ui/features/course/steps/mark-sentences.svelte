@@ -14,9 +14,9 @@
 <ol>
   {#each marks as mark (mark.number)}
     <li value={mark.number}>
-      <button type="button" aria-label={texts.show(mark.number)} data-show-mark={mark.number} onclick={mark.select}
-        ><MarkNumber>{mark.number}</MarkNumber></button
-      >
+      <button type="button" aria-label={texts.show(mark.number)} data-show-mark={mark.number} onclick={mark.select}>
+        <MarkNumber>{mark.number}</MarkNumber>
+      </button>
       <p data-marked><Line parts={mark.sentence} at={view.at} /></p>
       {#if view.marks.selection?.isGone && view.marks.current === mark}<p class="fine-print" data-mark-gone>{texts.gone}</p>{/if}
     </li>

@@ -27,7 +27,7 @@
 </script>
 
 {#snippet value(text: string)}
-  {@const choice = 'choices' in guess ? guess.choices.find(({ id }) => id === text) : undefined}
+  {const choice = $derived('choices' in guess ? guess.choices.find(({ id }) => id === text) : undefined)}
   {#if choice}<Line parts={choice.says} {at} />{:else}{text || '…'} {guess.kind === 'number' ? guess.unit : ''}{/if}
 {/snippet}
 

@@ -61,9 +61,10 @@
     disabled={!view.isOpen || parameters.readonly}
     data-next={view.tasksLeft[0] === 'guess' ? '' : undefined}
   >
-    <legend class="ask" class:visually-hidden={guess.ask.length === 0}
-      ><span class="fine-print kind">{kind}</span> <Line parts={guess.ask} {at} /></legend
-    >
+    <legend class={['ask', { 'visually-hidden': guess.ask.length === 0 }]}>
+      <span class="fine-print kind">{kind}</span>
+      <Line parts={guess.ask} {at} />
+    </legend>
     {#if guess.kind === 'rows' && guess.isChecklist}<GuessChecklist {guess} {at} {answer} {give} /><MoreCue of="choices" />
     {:else if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} /><MoreCue of="choices" />{:else}<GuessField
         {label}

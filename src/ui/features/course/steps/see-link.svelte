@@ -24,17 +24,17 @@
 {#if isReachable}<span
     role="button"
     tabindex="0"
-    class="link"
-    class:whole={isOneWord}
-    class:lit={isPointed || views.spotlight.matches(target, view.pointed)}
+    class={['link', { whole: isOneWord, lit: isPointed || views.spotlight.matches(target, view.pointed) }]}
     data-see={target}
     onpointerenter={point}
     onpointerleave={leave}
     onfocus={point}
     onblur={leave}
     onkeydown={goByKey}
-    onclick={() => goTo(target, views)}>{@render children()}</span
-  >{:else}{@render children()}{/if}
+    onclick={() => goTo(target, views)}
+  >
+    {@render children()}
+  </span>{:else}{@render children()}{/if}
 
 <style>
   /* The link is a span, because a real button would allow a line break between it and the punctuation that follows. */

@@ -3,7 +3,7 @@
   import { faults } from '#lab/faults';
   import type { Step, Template } from '#lessons';
   import { teachTexts } from '#texts/en/teach.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
+  import { faultActionTexts } from '#texts/en/fault-actions.ts';
   import CodeBlock from './code-block.svelte';
   import Line from './line.svelte';
   import { ageText } from '../../../model/lab-clock.ts';
@@ -22,12 +22,12 @@
   {:else if play.do === 'drill'}<p>{texts.drill} <code>{play.actions.join(', ')}</code></p>
   {:else if play.do === 'remove'}<p>{texts.remove} <code>{textOf(play.machine)}</code></p>
   {:else}
-    {@const fault = faults.find(({ name }) => name === play.name)!}
-    {@const place = [textOf(play.machine), play.component, play.other && textOf(play.other)]}
+    {const fault = $derived(faults.find(({ name }) => name === play.name)!)}
+    {const place = $derived([textOf(play.machine), play.component, play.other && textOf(play.other)])}
     <p>
-      {inActiveLanguage((play.do === 'end' ? fault.remedy! : fault).texts).title}{#if fault.of !== 'cluster'}: <code
-          >{place.filter(Boolean).join(', ')}</code
-        >{/if}
+      {faultActionTexts()[(play.do === 'end' ? fault.remedy! : fault).name].title}{#if fault.of !== 'cluster'}: <code>
+          {place.filter(Boolean).join(', ')}
+        </code>{/if}
     </p>
   {/if}
 {/each}

@@ -21,7 +21,7 @@
 </script>
 
 {#if root}
-  {@const { traceId } = root}
+  {const { traceId } = $derived(root)}
   <ol class="plain-list" data-unspoken aria-label={texts.player.title} {@attach (list) => void (isShown && reveal(list))}>
     {#each beats as { actor }, beat (beat)}
       <li>
@@ -32,9 +32,10 @@
       </li>
     {/each}
   </ol>
-  {#if !isShown}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay({ of: 'beats', traceId })}
-      ><Icon name="Play" /> {texts.player.again}</Button
-    >{/if}
+  {#if !isShown}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay({ of: 'beats', traceId })}>
+      <Icon name="Play" />
+      {texts.player.again}
+    </Button>{/if}
 {/if}
 
 <style>

@@ -42,7 +42,7 @@
   }
 </script>
 
-<div class="result" class:plain={view.isAtEnd} data-result>
+<div class={['result', { plain: view.isAtEnd }]} data-result>
   {#if step.guess}<Outcomes
       guess={step.guess}
       {at}
@@ -53,13 +53,13 @@
     </p>{/if}
   {#if replay === 'beats'}<Lazy load={loadBeats} />{:else if replay && router.replay}<p class="soft" data-replaying data-unspoken>
       {texts.step.replaying[replay]}
-    </p>{:else if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay(replayOf(replay))}
-      >{texts.step.replay[replay]}</Button
-    >{/if}
+    </p>{:else if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay(replayOf(replay))}>
+      {texts.step.replay[replay]}
+    </Button>{/if}
   {#if evidence && parameters.panels.includes(evidence.stage) && !isEvidenceShown}
-    <Button class="lesson-button" data-does="show-key" onclick={showEvidence}
-      >{evidence.stage === 'etcd' ? texts.step.showKey : texts.step.showList}</Button
-    >
+    <Button class="lesson-button" data-does="show-key" onclick={showEvidence}>
+      {evidence.stage === 'etcd' ? texts.step.showKey : texts.step.showList}
+    </Button>
   {/if}
   {#if step.why.length > 0 && !view.replayAhead}
     <div data-why>

@@ -17,14 +17,14 @@
 
 <p class="soft">{texts.lead}</p>
 {#if view.now.yourTurn === 'preparing'}<Notice tone="info" role="status">{texts.preparing}</Notice>{/if}
-<div class:passed={view.isPassed} data-your-turn>
+<div class={{ passed: view.isPassed }} data-your-turn>
   {#if view.isPassed}<h4><Icon name="Check" /> {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>
 {#if view.isOpen && view.hasTerminal && layout.isCompact}
-  <Button variant={view.mayLead && !view.hasSummary && 'primary'} class="lesson-button" onclick={() => view.actions.showTerminal()}
-    >{texts.terminal}</Button
-  >
+  <Button variant={view.mayLead && !view.hasSummary && 'primary'} class="lesson-button" onclick={() => view.actions.showTerminal()}>
+    {texts.terminal}
+  </Button>
 {/if}
 
 <style>

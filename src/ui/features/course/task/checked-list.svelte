@@ -34,9 +34,9 @@
 <h3>{texts.checked}</h3>
 <ul class="plain-list" data-checks>
   {#each grade.checks as { id, text, passed, points, of, found, expected } (id)}
-    {@const check = task.checks.find((each) => each.id === id)}
-    {@const miss = grade.details?.[id]?.drill}
-    <li class:failed={!passed} data-check={id}>
+    {const check = $derived(task.checks.find((each) => each.id === id))}
+    {const miss = $derived(grade.details?.[id]?.drill)}
+    <li class={{ failed: !passed }} data-check={id}>
       <span class="mark" aria-hidden="true"><Icon name={passed ? 'Check' : 'X'} /></span>
       <span class="text">
         <span class="visually-hidden">{passed ? texts.passed : texts.failed}</span>

@@ -47,8 +47,10 @@
               class="link"
               href="?lesson={encodeURIComponent(lesson.id)}&lang={activeLanguage()}"
               target="_blank"
-              rel="noopener">{lesson.title}</a
+              rel="noopener"
             >
+              {lesson.title}
+            </a>
           {:else}<Button variant="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</Button>{/if}
           · {homeTexts().path.minutes(lesson.minutes)}
         </p>

@@ -37,7 +37,7 @@
     </svg>
   </div>
   {#if curve}
-    {@const paths = plotPaths(curve.series, curve.peakMs * 1.05)}
+    {const paths = $derived(plotPaths(curve.series, curve.peakMs * 1.05))}
     <svg class="curve" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" data-curve={curve.of}>
       <path class="area" d={paths.area} /><path class="stroke" d={paths.line} />{@render rules()}
     </svg>

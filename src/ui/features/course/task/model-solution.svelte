@@ -33,10 +33,10 @@
 {/snippet}
 
 {#if timeline}<IncidentTimeline {...timeline} />{@render why()}{/if}
-<h3 class:later={timeline} tabindex="-1" data-solution>{texts.solution}</h3>
-<CodeBlock
-  >{#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}>{text}</svelte:element>{/each}</CodeBlock
->
+<h3 class={{ later: timeline }} tabindex="-1" data-solution>{texts.solution}</h3>
+<CodeBlock>
+  {#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}>{text}</svelte:element>{/each}
+</CodeBlock>
 {#if lines.some(({ isMarked }) => isMarked)}<p class="fine-print">{texts.marked}</p>{/if}
 {#if !timeline}{@render why()}{/if}
 

@@ -31,9 +31,10 @@
 <section class="lesson-column task-column" aria-label={texts.label} data-pane data-phase={open.phase} {@attach focusTitle}>
   {#if !parameters.embed}
     <div class="head">
-      <Button variant="link" data-does="all" onclick={() => router.go('practice')}
-        ><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button
-      >
+      <Button variant="link" data-does="all" onclick={() => router.go('practice')}>
+        <Icon name="ChevronLeft" />
+        {frameTexts().views.practice}
+      </Button>
     </div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->

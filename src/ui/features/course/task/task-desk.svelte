@@ -6,7 +6,7 @@
   const { workbench } = getViews();
 </script>
 
-<div class="task-desk fill" class:unused={!workbench.hasTabs}><Workspace /></div>
+<div class={['task-desk fill', { unused: !workbench.hasTabs }]}><Workspace /></div>
 
 <style>
   @container page (min-width: 900px) and (min-height: 480px) {

@@ -46,9 +46,9 @@
   const opening = (id: string, withSeed?: number) => (event: MouseEvent) => event.detail <= 1 && openTask(views, id, withSeed);
 </script>
 
-{#if phase === 'failed'}<Notice tone="error"
-    ><FailureText text={texts.notOpened(open.problem)} retry={() => openTask(views, task.id)} /></Notice
-  >{/if}
+{#if phase === 'failed'}<Notice tone="error">
+    <FailureText text={texts.notOpened(open.problem)} retry={() => openTask(views, task.id)} />
+  </Notice>{/if}
 {#if grading.errorText && !stop}<Notice tone="error">{texts.notGraded(grading.errorText)}</Notice>{/if}
 {#if list?.problem && storage.refusal === undefined}<Notice role="status">
     {practiceTexts().list.notKept(list.problem)}
@@ -67,30 +67,34 @@
         variant={phase === 'failed' && 'primary'}
         data-does="restart"
         disabled={phase === 'preparing'}
-        onclick={opening(task.id, seed)}>{texts.startOver}</Button
+        onclick={opening(task.id, seed)}
       >
+        {texts.startOver}
+      </Button>
     {/if}
     {#if grade && parameters.assignment}
-      <Button variant={isFull && 'primary'} data-does="assignment" onclick={() => router.go('learn')}>{learnTexts().assignment.back}</Button
-      >
+      <Button variant={isFull && 'primary'} data-does="assignment" onclick={() => router.go('learn')}>
+        {learnTexts().assignment.back}
+      </Button>
     {:else if grade && !parameters.embed && isInCourse(task.id, 'task')}
-      {@const item = course.after(task.id)}
+      {const item = $derived(course.after(task.id))}
       <Button
         variant={isFull && 'primary'}
         data-does="next-in-course"
         title={item?.title}
         onclick={({ detail }) => detail <= 1 && (item ? course.open(item) : router.go('learn'))}
-        >{!item ? learnTexts().course.back : item.kind === 'task' ? practiceTexts().list.next : learnTexts().end.next}</Button
       >
+        {!item ? learnTexts().course.back : item.kind === 'task' ? practiceTexts().list.next : learnTexts().end.next}
+      </Button>
     {:else if next}
-      <Button variant={isFull && 'primary'} data-does="next-task" title={next.title} onclick={opening(next.id)}
-        >{practiceTexts().list.next}</Button
-      >
+      <Button variant={isFull && 'primary'} data-does="next-task" title={next.title} onclick={opening(next.id)}>
+        {practiceTexts().list.next}
+      </Button>
     {/if}
     {#if !isFull && phase !== 'failed'}
-      <Button variant={phase === 'working' && 'primary'} data-does="grade" aria-disabled={phase !== 'working'} onclick={requestGrade}
-        >{grade ? texts.gradeAgain : texts.grade}</Button
-      >
+      <Button variant={phase === 'working' && 'primary'} data-does="grade" aria-disabled={phase !== 'working'} onclick={requestGrade}>
+        {grade ? texts.gradeAgain : texts.grade}
+      </Button>
     {/if}
   </div>
 {/if}

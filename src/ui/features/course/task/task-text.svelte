@@ -13,9 +13,9 @@
 </script>
 
 <p class="chips small-text flex-wrap">
-  <span>{task.incident ? practiceTexts().task.incident : learnTexts().end.domains[task.domain]}</span><span
-    >{note ?? homeTexts().path.minutes(task.minutes)}</span
-  >
+  <span>{task.incident ? practiceTexts().task.incident : learnTexts().end.domains[task.domain]}</span><span>
+    {note ?? homeTexts().path.minutes(task.minutes)}
+  </span>
 </p>
 <h2 class="lesson-title" tabindex="-1" data-pane-focus>{task.title}</h2>
 <div data-task-text><Blocks blocks={task.text} at={0} /></div>

@@ -76,7 +76,10 @@
   </div>
   {#await loading then [lessonHeads, taskHeads]}
     <ErrorBoundary>
-      {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
+      {const chosen = $derived([
+        ...lessonHeads.filter(({ id }) => lessons.includes(id)),
+        ...taskHeads.filter(({ id }) => tasks.includes(id)),
+      ])}
       <div class="lists">
         <PickList
           title={texts.lessons}
@@ -94,13 +97,13 @@
         />
       </div>
       <p role="status">
-        <b
-          >{texts.chosen(
+        <b>
+          {texts.chosen(
             lessons.length,
             tasks.length,
             chosen.reduce((sum, { minutes }) => sum + minutes, 0),
-          )}</b
-        >
+          )}
+        </b>
       </p>
       {#if chosen.length > 0}
         <CopyField label={texts.link} text={assignmentLink(location.href, assignment)} />
@@ -111,8 +114,10 @@
                 packing.run(
                   () => savePackage(version),
                   () => texts.packing,
-                )}>{texts.scorm(version)}</Button
+                )}
             >
+              {texts.scorm(version)}
+            </Button>
           {:else}<p class="soft">{texts.noScorm}</p>{/each}
           <TaskOutcome task={packing} />
         </div>

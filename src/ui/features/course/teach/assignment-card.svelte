@@ -44,7 +44,7 @@
 
 {#if view.failure !== undefined}<NotLoaded error={view.failure} retry={() => view.load()} />
 {:else if view.found}
-  {@const { problems } = view.found}
+  {const { problems } = $derived(view.found)}
   <section class="home-card" aria-labelledby={id} data-assignment>
     <header class="wrapping-row">
       <div>
@@ -71,11 +71,11 @@
       {#if items[start]?.ownPart}<h3 class="breakable">{items[start].ownPart}</h3>{/if}
       <ol start={start + 1}>
         {#each items.slice(start, starts[index + 1]) as item, at (at)}
-          {@const isDone = view.isDone(item)}
+          {const isDone = $derived(view.isDone(item))}
           <li class="lesson-row">
-            <span class="lesson-mark soft" class:done={isDone} aria-hidden="true"
-              >{#if isDone}<Icon name="Check" />{:else}{start + at + 1}{/if}</span
-            >
+            <span class={['lesson-mark soft', { done: isDone }]} aria-hidden="true">
+              {#if isDone}<Icon name="Check" />{:else}{start + at + 1}{/if}
+            </span>
             <Button variant="link" lang={textLanguage(item)} onclick={() => view.open(item)}>{item.title}</Button>
             <span class="soft">{texts[item.kind]} · {statusOf(item)}</span>
           </li>

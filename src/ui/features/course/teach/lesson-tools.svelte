@@ -40,7 +40,7 @@
 <AuthorWarnings warnings={view.lesson.warnings} />
 <h3>{texts.author.title}</h3>
 {#each checks as check, index (check.id)}
-  {@const now = view.now.checks[index]}
+  {const now = $derived(view.now.checks[index])}
   <div class="lesson-row" data-check={check.id}>
     <b>{check.id}</b> <samp class="breakable">{now?.isSpoiled ? texts.author.spoiled : now?.value || '…'}</samp>
   </div>
@@ -49,9 +49,9 @@
 <label>{texts.author.expression}<input bind:value={expression} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" /></label>
 {#if tried}<pre class="lesson-code" data-tried>{tried}</pre>{/if}
 <div class="controls">
-  <Button data-does="solve" disabled={!isWorking || solving.isBusy} onclick={() => solving.run(() => view.session.skip())}
-    >{texts.author.solve}</Button
-  >
+  <Button data-does="solve" disabled={!isWorking || solving.isBusy} onclick={() => solving.run(() => view.session.skip())}>
+    {texts.author.solve}
+  </Button>
   <p class="soft">{texts.author.solveMeans}</p>
 </div>
 {#each [solving, reading] as task (task)}

@@ -18,14 +18,14 @@
 
 {#snippet answer(truth: Template)}
   {#if 'choices' in guess}
-    <div class:across={guess.kind === 'rows'}>
+    <div class={{ across: guess.kind === 'rows' }}>
       {#each shownChoices(guess, guess.choices.map(({ id }) => id).join()) as { id, says: label } (id)}
         <p class="choice">
           <b class="box">{isKey ? markOf(id, truth) : ''}</b>
-          <span
-            ><Line parts={label} {at} />
-            {#if isKey}<code class="soft">({id})</code>{/if}</span
-          >
+          <span>
+            <Line parts={label} {at} />
+            {#if isKey}<code class="soft">({id})</code>{/if}
+          </span>
         </p>
       {/each}
     </div>

@@ -22,10 +22,10 @@
 <!-- Leave the checks off a worksheet if the step has a prediction, because they may give away the answer. -->
 {#each isKey || !step.guess ? step.checks : [] as check (check.id)}
   <p class="choice">
-    <span class="box round"></span><span
-      ><Line parts={check.says} {at} />
-      {#if isKey}<code class="soft">({check.id})</code>{/if}</span
-    >
+    <span class="box round"></span><span>
+      <Line parts={check.says} {at} />
+      {#if isKey}<code class="soft">({check.id})</code>{/if}
+    </span>
   </p>
 {/each}
 {#if isKey}

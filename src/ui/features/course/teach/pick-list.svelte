@@ -28,8 +28,8 @@
 <div>
   <h3>{title}</h3>
   {#each groups as group (group)}
-    {@const members = heads.filter((head) => groupOf(head) === group)}
-    {@const count = members.filter(({ id }) => ids.includes(id)).length}
+    {const members = $derived(heads.filter((head) => groupOf(head) === group))}
+    {const count = $derived(members.filter(({ id }) => ids.includes(id)).length)}
     <fieldset class="lesson-choices">
       <legend>
         <label class="tick">

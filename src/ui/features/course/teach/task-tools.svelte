@@ -28,15 +28,9 @@
 
 <AuthorWarnings warnings={task.warnings} />
 <form class="controls" onsubmit={evaluate}>
-  <label
-    >{texts.author.expression}<input
-      bind:value={expression}
-      placeholder={EXAMPLE}
-      required
-      autocapitalize="off"
-      spellcheck="false"
-    /></label
-  >
+  <label>
+    {texts.author.expression}<input bind:value={expression} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" />
+  </label>
   <Button type="submit" disabled={views.learning.task?.phase !== 'working'}>{texts.author.evaluate}</Button>
 </form>
 {#if tried}<pre class="lesson-code" role="status" data-tried>{tried}</pre>{/if}

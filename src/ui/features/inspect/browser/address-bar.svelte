@@ -38,9 +38,9 @@
   <select class="control" aria-label={words.offers} onchange={choose} value={Object.values(offers).flat().includes(text) ? text : ''}>
     <option value="">{words.offers}</option>
     {#each Object.entries(offers).filter(([, all]) => all.length > 0) as [label, all] (label)}
-      <optgroup {label}
-        >{#each new Set(all) as each (each)}<option>{each}</option>{/each}</optgroup
-      >
+      <optgroup {label}>
+        {#each new Set(all) as each (each)}<option>{each}</option>{/each}
+      </optgroup>
     {/each}
   </select>
 </form>

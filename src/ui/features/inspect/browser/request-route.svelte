@@ -35,7 +35,7 @@
 </script>
 
 {#if visited}
-  {@const line = curlLine(visited.request, visited.way)}
+  {const line = $derived(curlLine(visited.request, visited.way))}
   <p class="soft">{browserTexts().ways[visited.way.by](visited.way.at)}</p>
   <code>{line}</code>
   <div class="flex-wrap">

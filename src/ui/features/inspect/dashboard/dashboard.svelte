@@ -90,9 +90,9 @@
     {:else if route.name === ''}
       {#key route.plural}<ErrorBoundary><ListPage {resource} /></ErrorBoundary>{/key}
     {:else}
-      {#key place}<ErrorBoundary
-          ><ObjectPage {resource} namespace={resource.isNamespaced ? route.namespace : ''} name={route.name} /></ErrorBoundary
-        >{/key}
+      {#key place}<ErrorBoundary>
+          <ObjectPage {resource} namespace={resource.isNamespaced ? route.namespace : ''} name={route.name} />
+        </ErrorBoundary>{/key}
     {/if}
   {/key}
 </section>

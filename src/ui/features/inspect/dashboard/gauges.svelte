@@ -42,11 +42,11 @@
   {/each}
 </div>
 {#if usage.addon.phase === 'absent' || usage.addon.phase === 'unready'}
-  <small class="fine-print"
-    ><Linked sentence={addonTexts().usage.missing}
-      ><Button variant="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</Button></Linked
-    ></small
-  >
+  <small class="fine-print">
+    <Linked sentence={addonTexts().usage.missing}>
+      <Button variant="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</Button>
+    </Linked>
+  </small>
 {:else if usage.problem}<small class="fine-print">{usage.addon.name}: {usage.problem}</small>{/if}
 
 <style>

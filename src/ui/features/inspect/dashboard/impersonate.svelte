@@ -26,15 +26,15 @@
   follow(() => accounts, new Api(lab));
 </script>
 
-<label class="flex-row fine-print"
-  >{dashboardTexts().nav.as}
+<label class="flex-row fine-print">
+  {dashboardTexts().nav.as}
   <select class="control" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
     <option value="">{administrator}</option>
     {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
     <!-- Keep an option for the selected account even after it's deleted, because it's still being impersonated. -->
     {#if api.user !== '' && !users.some(({ user }) => user === api.user)}<option value={api.user}>{api.user}</option>{/if}
-  </select></label
->
+  </select>
+</label>
 
 <style>
   label {

@@ -51,9 +51,9 @@
   <div class="groups fill">
     {#each groups as group (group.name)}
       <h2 class="fine-print">
-        <button type="button" aria-expanded={isOpen(group)} onclick={() => (chosen = { ...chosen, [group.name]: !isOpen(group) })}
-          >{dashboardTexts().groups[group.name]}<Icon name={isOpen(group) ? 'ChevronDown' : 'ChevronRight'} /></button
-        >
+        <button type="button" aria-expanded={isOpen(group)} onclick={() => (chosen = { ...chosen, [group.name]: !isOpen(group) })}>
+          {dashboardTexts().groups[group.name]}<Icon name={isOpen(group) ? 'ChevronDown' : 'ChevronRight'} />
+        </button>
       </h2>
       {#if isOpen(group)}
         <ul class="plain-list">

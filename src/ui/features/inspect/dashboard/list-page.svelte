@@ -1,11 +1,13 @@
 <!-- A live list of one kind's objects, using the API server's Table format. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { dashboardTexts } from '#texts/en/dashboard.ts';
   import { getViews } from '../../../state/context.ts';
   import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
   import ColumnChoice from './column-choice.svelte';
   import { follow } from './follow.svelte.ts';
+  import { leftDraft } from './left-draft.ts';
   import ListFoot from './list-foot.svelte';
   import NamespaceChoice from './namespace-choice.svelte';
   import { accessTo, refusalsOf } from './permission.svelte.ts';
@@ -25,12 +27,14 @@
   const EDGES_PX = 76;
 
   const { resource }: { resource: Resource } = $props();
-  const { lab, router, parameters } = getViews();
+  const views = getViews();
+  const { lab, router, parameters } = views;
   const namespace = $derived(router.dashboard.namespace);
   let columns = $state.raw<readonly Column[]>([]);
   const { filter } = getDashboard();
   let isWide = $state(false);
-  let isMaking = $state(false);
+  const hasDraft = untrack(() => leftDraft(views, listPath(resource, namespace || 'default')) !== undefined);
+  let isMaking = $state(hasDraft && !parameters.readonly);
   let widthPx = $state(0);
   let field = $state<HTMLElement>();
   let createButton = $state<HTMLElement>();
@@ -78,9 +82,14 @@
     <label><input type="checkbox" bind:checked={isWide} /> {dashboardTexts().list.wide}</label>
     <ColumnChoice columns={all} onChoose={(name, isShown) => (chosen[name] = isShown)} />
     {#if !parameters.readonly}
-      <Button disabled={refusals().some(Boolean)} aria-pressed={isMaking} bind:element={createButton} onclick={() => (isMaking = !isMaking)}
-        >{dashboardTexts().list.create}</Button
+      <Button
+        disabled={refusals().some(Boolean)}
+        aria-pressed={isMaking}
+        bind:element={createButton}
+        onclick={() => (isMaking = !isMaking)}
       >
+        {dashboardTexts().list.create}
+      </Button>
     {/if}
     <code class="soft">kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
     <Refusals refusals={refusals()} />
@@ -97,7 +106,7 @@
     <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
-  {:else if lab.phase === 'booting' || lab.phase === 'starting'}
+  {:else if lab.isStarting}
     <Starting />
   {:else if list.problem === ''}
     <p class="soft" role="status">{dashboardTexts().asking}</p>

@@ -1,9 +1,9 @@
 /** Follows several containers' logs, and merges them by timestamp. */
 import type { Lab } from '#lab';
+import { chunksOf } from '#lab/watch';
 import { appAndInitContainers, findContainerStatus } from '#rules';
 import { errorMessage } from '#stdlib';
 import type { PodObject } from '#diagnoses';
-import { chunksOf } from '../../../state/lab/body-chunks.ts';
 import type { Batched, FrameBatch } from '../../../state/updates/frame-batch.ts';
 import { refusalOf } from '../../../state/lab/refusal.ts';
 

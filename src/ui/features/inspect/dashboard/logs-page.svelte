@@ -17,7 +17,7 @@
   const isStored = $derived(wantsStore && addon.phase === 'ready');
 </script>
 
-<article class:stored={isStored}>
+<article class={{ stored: isStored }}>
   <header class="wrapping-row">
     <h2>{dashboardTexts().nav.logs}</h2>
     <NamespaceChoice />

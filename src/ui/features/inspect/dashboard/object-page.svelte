@@ -44,7 +44,7 @@
   }
 </script>
 
-<article class="object fill" class:editing aria-label="{resource.kind} {name}">
+<article class={['object fill', { editing }]} aria-label="{resource.kind} {name}">
   <p class="soft">
     <Button variant="link" onclick={() => router.showKind(resource.plural)}>{pluralKindName(resource.kind)}</Button>
     {#if resource.isNamespaced}{objectTexts().in}

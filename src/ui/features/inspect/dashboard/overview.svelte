@@ -73,9 +73,11 @@
       <h3><Button variant="link" onclick={() => router.showKind('pods', '')}>{pluralKindName('Pod')}</Button></h3>
       <p>
         {#each statuses as [word, count] (word)}
-          <span class="status"
-            ><span class={statusStyle(word).tone} aria-hidden="true"><Icon name={statusStyle(word).mark} /></span> {count} {word}</span
-          >
+          <span class="status">
+            <span class={statusStyle(word).tone} aria-hidden="true"><Icon name={statusStyle(word).mark} /></span>
+            {count}
+            {word}
+          </span>
         {:else}{pods().problem || objectTexts().noneYet}{/each}
       </p>
     </section>

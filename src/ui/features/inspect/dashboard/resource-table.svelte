@@ -60,9 +60,9 @@
     <table class="compact-text" aria-rowcount={matching.length + 1} style:--tracks="{edge} {tracks} {edge}">
       <thead>
         <tr aria-rowindex="1">
-          {#if !parameters.readonly}<td
-              ><input type="checkbox" aria-label={dashboardTexts().list.selectAll} checked={hasAll} onchange={selectAll} /></td
-            >{/if}
+          {#if !parameters.readonly}<td>
+              <input type="checkbox" aria-label={dashboardTexts().list.selectAll} checked={hasAll} onchange={selectAll} />
+            </td>{/if}
           {#each shown as { name, index } (index)}<SortHead column={name} {order} onSort={sortBy} />{/each}
           {#if !parameters.readonly}<td></td>{/if}
         </tr>

@@ -11,7 +11,7 @@
 
 <span class="rollout" aria-hidden="true">
   {#each { length: parts }, at (at)}
-    <i class:served={at < partOf(rollout.served)} class:starts={at >= partOf(rollout.served) && at < partOf(rollout.updated)}></i>
+    <i class={{ served: at < partOf(rollout.served), starts: at >= partOf(rollout.served) && at < partOf(rollout.updated) }}></i>
   {/each}
 </span>
 

@@ -9,7 +9,7 @@
 </script>
 
 {#if simulation}
-  {@const label = mapTexts().pods.simulated[simulation]}
+  {const label = $derived(mapTexts().pods.simulated[simulation])}
   <b class="soft" role="img" aria-label={label} title={label}><Icon name="EqualApproximately" /></b>
 {/if}
 

@@ -8,9 +8,9 @@
 </script>
 
 <th scope="col" aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'}>
-  <button class="fine-print" type="button" onclick={() => onSort(column)}
-    >{column}<Icon name={isSorted ? (order.isDown ? 'ArrowDown' : 'ArrowUp') : ''} /></button
-  >
+  <button class="fine-print" type="button" onclick={() => onSort(column)}>
+    {column}<Icon name={isSorted ? (order.isDown ? 'ArrowDown' : 'ArrowUp') : ''} />
+  </button>
 </th>
 
 <style>

@@ -28,44 +28,44 @@
   const isSelected = $derived(selected.has(idOf(row)));
 </script>
 
-<tr style:top="{at * ROW_PX}px" aria-rowindex={at + 2} class:selected={isSelected} onfocusin={onFocus}>
+<tr style:top="{at * ROW_PX}px" aria-rowindex={at + 2} class={{ selected: isSelected }} onfocusin={onFocus}>
   {#if !parameters.readonly}
-    <td class="edge"
-      ><label
-        ><input
+    <td class="edge">
+      <label>
+        <input
           type="checkbox"
           aria-label={dashboardTexts().list.select(name)}
           checked={isSelected}
           onchange={() => selected.delete(idOf(row)) || selected.add(idOf(row))}
-        /></label
-      ></td
-    >
+        />
+      </label>
+    </td>
   {/if}
   {#each columns as column (column.index)}
-    {@const texts = column.index < 0 ? namespace : cellText(column, column.index, row, lab.nowMs)}
+    {const texts = $derived(column.index < 0 ? namespace : cellText(column, column.index, row, lab.nowMs))}
     <td title={texts}>
       {#if column.index === 0 || column.name === 'Name'}
         <Button variant="link" class="name" onclick={() => router.showObject(plural, namespace, name)}>{texts || name}</Button>
       {:else if plural === 'pods' && column.name === 'Node' && texts !== '<none>'}
         <Button variant="link" onclick={() => router.showObject('nodes', namespace, texts)}>{texts}</Button>
       {:else if plural === 'events' && column.name === 'Object'}
-        {@const [kind = '', object = ''] = texts.split('/')}
+        {const [kind = '', object = ''] = $derived(texts.split('/'))}
         <Button variant="link" onclick={() => router.showObject(pluralOf(kind), namespace, object)}>{texts}</Button>
       {:else if column.name === 'Status'}
-        {@const pod = plural === 'pods' ? lab.pods.items.get(`${namespace}/${name}`) : undefined}
-        {@const status = plural === 'pods' ? withDeletion(texts, row) : texts}
-        {@const { tone, mark } = statusStyle(withReadiness(status, pod))}
+        {const pod = $derived(plural === 'pods' ? lab.pods.items.get(`${namespace}/${name}`) : undefined)}
+        {const status = $derived(plural === 'pods' ? withDeletion(texts, row) : texts)}
+        {const { tone, mark } = $derived(statusStyle(withReadiness(status, pod)))}
         <span class={tone}><Icon name={mark} /> {status}</span>
         {#if pod}<SimulatedMark {pod} />{/if}
       {:else}{texts}{/if}
     </td>
   {/each}
   {#if !parameters.readonly}
-    <td class="edge"
-      ><button type="button" aria-label={dashboardTexts().list.actions(name)} onclick={(event) => onMenu(row, event.currentTarget)}
-        ><Icon name="Ellipsis" /></button
-      ></td
-    >
+    <td class="edge">
+      <button type="button" aria-label={dashboardTexts().list.actions(name)} onclick={(event) => onMenu(row, event.currentTarget)}>
+        <Icon name="Ellipsis" />
+      </button>
+    </td>
   {/if}
 </tr>
 

@@ -1,9 +1,9 @@
 /** Parses, filters and sorts the API server's Table responses. */
+import type { ListForm } from '#lab/watch';
 import { parseTimeSpan } from '#stdlib';
 import { stateTexts } from '#texts/en/states.ts';
 import { podTone, type KubeObject, type PodObject } from '#diagnoses';
 import { ageText } from '../../../model/lab-clock.ts';
-import type { ListForm } from '../../../state/lab/watched-list.svelte.ts';
 import type { IconName } from '../../../components/icons.ts';
 
 export interface Column {

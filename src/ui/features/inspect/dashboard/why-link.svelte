@@ -19,17 +19,23 @@
   const isOnPage = $derived(
     kind && router.stage === 'dashboard' && router.dashboard.plural === pluralOf(kind) && router.dashboard.name === subject.name,
   );
+
+  /** The Node scene also shows what is wrong inside a pod. "Open Node" would then suggest that the node is at fault. */
+  function sceneLabel(show: NonNullable<Diagnosis['scene']>['show']): string {
+    const isInsidePod = show === 'node' && subject.kind === 'Pod';
+    return isInsidePod ? failureTexts().showContainers : failureTexts().open(mapTexts().scenes[show]);
+  }
 </script>
 
-{#snippet link(name: string, onclick: () => void)}
-  <Button data-does="open-why" {onclick}>{failureTexts().open(name)} <Icon name="ChevronRight" /></Button>
+{#snippet link(label: string, onclick: () => void)}
+  <Button data-does="open-why" {onclick}>{label} <Icon name="ChevronRight" /></Button>
 {/snippet}
 
 <span class="why-link" bind:this={element}>
   {#if scene && router.reaches('map')}
-    {#if !isInScene}{@render link(mapTexts().scenes[scene.show], () => router.showScene(scene))}{/if}
+    {#if !isInScene}{@render link(sceneLabel(scene.show), () => router.showScene(scene))}{/if}
   {:else if kind && !isOnPage && router.reaches('dashboard')}
-    {@render link(kind, () => router.showObject(pluralOf(kind), subject.namespace ?? '', subject.name))}
+    {@render link(failureTexts().open(kind), () => router.showObject(pluralOf(kind), subject.namespace ?? '', subject.name))}
   {/if}
 </span>
 

@@ -7,6 +7,7 @@
   import StatusLine from '../../workbench/editor/status-line.svelte';
   import type { EditorStatus } from '../../workbench/editor/status.ts';
   import { getDashboard } from './context.ts';
+  import { draftFileName, leftDraft } from './left-draft.ts';
   import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
   import Button from '../../../components/button.svelte';
   import { getViews } from '../../../state/context.ts';
@@ -27,10 +28,13 @@
 
   const views = getViews();
   const { recovered } = views;
-  const [id, place] = [newFileId(), placeOf(views)];
+  const place = placeOf(views);
+  const left = untrack(() => (target.isNew ? leftDraft(views, target.path) : undefined));
+  const id = left?.id ?? newFileId();
+  if (left) draft.text = left.text;
 
   $effect(() => {
-    const path = `${target.path.split('/').slice(-2).join('-')}.yaml`;
+    const path = draftFileName(target.path);
     const data = draft.isChanged ? draft.text : undefined;
     untrack(() =>
       data === undefined ? recovered.remove(id) : recovered.keepDraft({ id, path, data, origin: place.title, draft: { place: place.key } }),

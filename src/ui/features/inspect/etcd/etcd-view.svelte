@@ -28,7 +28,6 @@
   const second = $derived(Math.floor(lab.nowMs / 1_000));
   /** Whether to show the keys first. A step may be about a key, and with only one member, there are no Raft logs to compare. */
   const areKeysFirst = $derived(learning.stepKey !== undefined || memberMachines(lab.machines).length === 1);
-  const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
 
   // Refresh whenever a machine reports its state, even while paused. Also refresh every simulated second, because leases count down.
   $effect(() => {
@@ -43,14 +42,14 @@
   <h2><KindIcon kind="etcd" /> etcd</h2>
   <p class="lead">{componentSentence('etcd')}</p>
   {#if parameters.readonly}<LookOnly />{/if}
-  {#if isStarting}<Starting />{/if}
+  {#if lab.isStarting}<Starting />{/if}
   {#if insides.failure}<p class="bad">{etcdTexts().members.notAsked(reasonOf(insides.failure))}</p>{/if}
-  {#if !isStarting && memberMachines(lab.machines).length === 0}
+  {#if !lab.isStarting && memberMachines(lab.machines).length === 0}
     <StateBox title={etcdTexts().none.title}><p>{etcdTexts().none.advice}</p></StateBox>
   {:else}
-    {#if lab.lab && !isStarting && areKeysFirst}<div class="first" class:alone={learning.stepKey}><KeySpace /></div>{/if}
-    {#if lab.lab && (best || !isStarting)}<Members insides={insides.members} indexes={insides.indexes} />{/if}
-    {#if lab.lab && !isStarting}
+    {#if lab.lab && !lab.isStarting && areKeysFirst}<div class={['first', { alone: learning.stepKey }]}><KeySpace /></div>{/if}
+    {#if lab.lab && (best || !lab.isStarting)}<Members insides={insides.members} indexes={insides.indexes} />{/if}
+    {#if lab.lab && !lab.isStarting}
       <div class="parts">
         {#if !areKeysFirst}<div class="wide"><KeySpace /></div>{/if}
         {#if best}

@@ -43,8 +43,10 @@
             type="button"
             aria-pressed={chosen === path}
             onclick={() => onChoose(path)}
-            {@attach chosen === path && keepInView}>{name || path}</button
+            {@attach chosen === path && keepInView}
           >
+            {name || path}
+          </button>
         {:else}
           <button class="breakable" type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
             <Icon name={open.has(path) ? 'ChevronDown' : 'ChevronRight'} />

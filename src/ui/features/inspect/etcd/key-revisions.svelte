@@ -21,7 +21,7 @@
 </script>
 
 {#snippet card(stored: StoredKey)}
-  <div class="card" class:now={stored === now}>
+  <div class={['card', { now: stored === now }]}>
     <b>{(stored === now ? texts.now : texts.earlier)(stored.modRevision)}</b>
     <pre>{excerptOf(stored.value, field) ?? texts.noField(field ?? '')}</pre>
   </div>

@@ -57,9 +57,9 @@
   <p class="soft status">
     {#if read}{texts.read(read.keys.length, clockText(read.wallMs))}{/if}
     <Button variant="link" onclick={() => turn++}>{texts.again}</Button>
-    <span role="status"
-      >{#if isReading}{lab.clock.status.rate === 0 ? texts.paused : texts.reading}{/if}</span
-    >
+    <span role="status">
+      {#if isReading}{lab.clock.status.rate === 0 ? texts.paused : texts.reading}{/if}
+    </span>
   </p>
   {#if failure}
     <StateBox title={texts.notRead}>
@@ -81,7 +81,7 @@
     <p class="bad">{texts.isCopy(endpoint.machine)}</p>
   {/if}
   {#if read?.keys.length === 0}
-    {@const line = lineOf('put /greeting 1')}
+    {const line = $derived(lineOf('put /greeting 1'))}
     <StateBox title={texts.empty}>
       <p class="soft">{texts.what}</p>
       <code>{line}</code>

@@ -41,7 +41,7 @@
 {#snippet status()}
   <p role="status" class="soft">
     {#if isReading}{source.lab.time.rate === 0 ? etcdTexts().keys.paused : etcdTexts().keys.reading}
-    {:else if problem}{#if isCompacted}{texts.compacted}{/if} <code class:bad={!isCompacted}>{problem}</code>
+    {:else if problem}{#if isCompacted}{texts.compacted}{/if} <code class={{ bad: !isCompacted }}>{problem}</code>
     {:else if !now}{texts.deleted}
     {:else if !hasOlder}{texts.first(now.createRevision)}{/if}
   </p>
@@ -54,12 +54,12 @@
     <code class="soft">{lineOf(getOf(key, source.isSerializable))}</code>
   {/if}
   {#each revisions.slice(1) as before, at (before.modRevision)}
-    {@const after = revisions[at]!}
-    {@const lines = changesBetween(before.value, after.value)}
+    {const after = $derived(revisions[at]!)}
+    {const lines = $derived(changesBetween(before.value, after.value))}
     <p>{lines.length > 0 ? texts.changed(after.modRevision) : texts.same(after.modRevision)}</p>
     {#if lines.length > 0}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-      <pre tabindex="0">{#each lines as line, row (row)}<span class:added={line.startsWith('+')} class:removed={line.startsWith('-')}
+      <pre tabindex="0">{#each lines as line, row (row)}<span class={{ added: line.startsWith('+'), removed: line.startsWith('-') }}
             >{line}</span
           >{/each}</pre>
     {/if}
@@ -67,7 +67,7 @@
   {#if hasOlder}<p><Button onclick={() => readBefore(revisions)}>{texts.before}</Button></p>{/if}
 {/snippet}
 
-<article aria-label={key} class:pointed>
+<article aria-label={key} class={{ pointed }}>
   <h4 class="breakable">{key}</h4>
   {#if now}
     <p class="soft">

@@ -18,7 +18,7 @@
       <summary>{texts.count(member.leaseCount)}</summary>
       <ul class="rows">
         {#each member.leases as { id, ttlSeconds, remainingSeconds, keys, firstKey } (id)}
-          {@const granted = ageText(ttlSeconds * 1_000)}
+          {const granted = $derived(ageText(ttlSeconds * 1_000))}
           <li>
             <code>{leaseText(id)}</code>
             {remainingSeconds === undefined ? texts.stands(granted) : texts.left(ageText(remainingSeconds * 1_000), granted)}

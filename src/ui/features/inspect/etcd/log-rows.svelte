@@ -23,16 +23,16 @@
 <tbody>
   <tr><th scope="rowgroup" colspan={names.length + 1}>{texts.title}</th></tr>
   {#each indexes as index, at (at)}
-    {@const leading = bestFirst(insides).flatMap((member) => entryAt(member, index) ?? [])[0]}
-    <tr class="entry" class:gap={(indexes[at + 1] ?? index) < index - 1}>
+    {const leading = $derived(bestFirst(insides).flatMap((member) => entryAt(member, index) ?? [])[0])}
+    <tr class={['entry', { gap: (indexes[at + 1] ?? index) < index - 1 }]}>
       <th scope="row" title={requestOf(leading)}>
         <div>{groupedNumber(index)} <code class="soft"><bdi>{requestOf(leading)}</bdi></code></div>
       </th>
       {#each names as name (name)}
-        {@const member = insides.get(name)}
+        {const member = $derived(insides.get(name))}
         {#if member}
-          {@const entry = entryAt(member, index)}
-          {@const held = entryStateOn(member, index)}
+          {const entry = $derived(entryAt(member, index))}
+          {const held = $derived(entryStateOn(member, index))}
           <td title={requestOf(entry)}>
             {#if entry}<span class="term soft">{texts.term(entry.term)}</span>{/if}
             {#if entry && entry.term !== leading?.term}

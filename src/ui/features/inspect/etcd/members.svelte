@@ -29,13 +29,13 @@
   <tr>
     <th scope="row">{title}</th>
     {#each columns as { name } (name)}
-      {@const member = insides.get(name)}
+      {const member = $derived(insides.get(name))}
       <td>{member ? format(member) : '–'}</td>
     {/each}
   </tr>
 {/snippet}
 
-<p class:bad={!reach.hasQuorum} role="status">
+<p class={{ bad: !reach.hasQuorum }} role="status">
   {texts.reach(reach.together, reach.members, reach.quorum)}
   {reach.hasQuorum ? texts.mayGo(reach.together - reach.quorum) : texts.noQuorum}
 </p>
@@ -44,7 +44,7 @@
     <colgroup>
       <col class="titles" />
       {#each columns as { name, look } (name)}
-        <col class:leads={look.tone === 'serving' && insides.get(name)?.role === 'leader'} class:silent={look.tone !== 'serving'} />
+        <col class={{ leads: look.tone === 'serving' && insides.get(name)?.role === 'leader', silent: look.tone !== 'serving' }} />
       {/each}
     </colgroup>
     <thead>

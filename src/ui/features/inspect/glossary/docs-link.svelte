@@ -8,6 +8,6 @@
   const project = $derived(docs.startsWith('https://etcd.io/') ? 'etcd' : 'Kubernetes');
 </script>
 
-<a class="link" href={docsUrl(docs)} target="_blank" rel="noreferrer" lang={title && 'en'} {tabindex}
-  >{title ?? homeTexts().handbook.docs(project)}&nbsp;<Icon name="ExternalLink" /></a
->
+<a class="link" href={docsUrl(docs)} target="_blank" rel="noreferrer" lang={title && 'en'} {tabindex}>
+  {title ?? homeTexts().handbook.docs(project)}&nbsp;<Icon name="ExternalLink" />
+</a>

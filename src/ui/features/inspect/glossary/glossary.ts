@@ -1,12 +1,11 @@
 /** The glossary in the page's language, and the addresses of the official docs. */
-import { german } from '#texts/de/glossary.ts';
-import { english, type Definition } from '#texts/en/glossary.ts';
+import { GLOSSARY, type Definition } from '#texts/en/glossary.ts';
 import { inActiveLanguage } from '#texts/languages.ts';
 import type { TermId } from './terms.ts';
 
 export type Glossary = Readonly<Record<TermId, Definition>>;
 
-export const activeGlossary = (): Glossary => inActiveLanguage<Glossary>({ en: english, de: german }, 'glossary');
+export const activeGlossary = (): Glossary => inActiveLanguage<Glossary>(GLOSSARY, 'glossary');
 
 export const docsUrl = (docs: string): string => new URL(docs, 'https://kubernetes.io/docs/').href;
 

@@ -79,20 +79,22 @@
   bind:this={anchor}
   onpointerenter={({ pointerType }) => (isHovered = pointerType !== 'touch')}
   onpointerleave={() => (isHovered = false)}
-  ><span
+>
+  <span
     role="button"
     tabindex="0"
     data-term={id}
     aria-expanded={openedBy === 'click'}
-    class:underlined={!chip}
+    class={{ underlined: !chip }}
     {...description}
     bind:this={button}
     onfocus={() => button.matches(':focus-visible') && (openedBy ??= 'focus')}
     onkeydown={toggleByKey}
     onclick={toggle}
-    >{#if chip}{@render chip()}{:else}{text}{/if}</span
-  >{#if openedBy && anchor}<TermCard {id} {meaning} {anchor} {openedBy} />{/if}</span
->
+  >
+    {#if chip}{@render chip()}{:else}{text}{/if}
+  </span>{#if openedBy && anchor}<TermCard {id} {meaning} {anchor} {openedBy} />{/if}
+</span>
 
 <style>
   .term {

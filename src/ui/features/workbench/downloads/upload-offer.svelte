@@ -24,8 +24,8 @@
 </script>
 
 {#if downloads.offer}
-  {@const { url, failure } = downloads.offer}
-  {@const text = failure ? texts.offer.failed(fileNameOf(url), causeOf(texts, failure)) : texts.offer.supplied(fileNameOf(url))}
+  {const { url, failure } = $derived(downloads.offer)}
+  {const text = $derived(failure ? texts.offer.failed(fileNameOf(url), causeOf(texts, failure)) : texts.offer.supplied(fileNameOf(url)))}
   <Notice isBanner tone={failure ? 'warning' : 'info'}>
     <p role="alert">{failure === 'notTyped' ? `${text} ${texts.offer.pasteIt}` : text}</p>
     {#if failure}<Button onclick={() => (dialogUrl = url)}>{texts.offer.open}</Button>{/if}

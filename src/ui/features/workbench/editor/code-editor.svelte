@@ -61,9 +61,9 @@
 {#await loading}
   <p class="soft" role="status">{editorTexts().loading}</p>
 {:then { Editor: EditorClass }}
-  <ErrorBoundary
-    ><div class="code-editor" data-editor data-pane-focus {@attach (host) => untrack(() => mount(host, EditorClass))}></div></ErrorBoundary
-  >
+  <ErrorBoundary>
+    <div class="code-editor" data-editor data-pane-focus {@attach (host) => untrack(() => mount(host, EditorClass))}></div>
+  </ErrorBoundary>
 {:catch error}
   <NotLoaded {error} retry={() => (loading = load())} />
 {/await}

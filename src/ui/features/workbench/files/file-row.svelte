@@ -27,7 +27,7 @@
 </script>
 
 <li aria-level={row.depth + 1} data-path={row.path} data-folder={row.isFolder ? row.path : folderOf(row.path)}>
-  <div class="file-line flex-row" class:current={tree.current === row.path} style:--depth={Math.min(row.depth, 8)}>
+  <div class={['file-line flex-row', { current: tree.current === row.path }]} style:--depth={Math.min(row.depth, 8)}>
     <button
       type="button"
       class="file-name flex-row breakable"
@@ -45,8 +45,10 @@
       {tabindex}
       aria-label={texts.actionsFor(shownName(row.name))}
       aria-expanded={hasActions}
-      onclick={() => ([tree.current, tree.actionsAt] = [row.path, hasActions ? '' : row.path])}><Icon name="Ellipsis" /></button
+      onclick={() => ([tree.current, tree.actionsAt] = [row.path, hasActions ? '' : row.path])}
     >
+      <Icon name="Ellipsis" />
+    </button>
   </div>
   {#if hasActions}
     <div class="file-buttons" {@attach (buttons) => buttons.scrollIntoView({ block: 'nearest' })}>

@@ -30,7 +30,7 @@
   $effect(() => () => workbench.report(undefined));
 </script>
 
-<div class="files fill" class:editor-shown={workbench.isEditorShown}>
+<div class={['files fill', { 'editor-shown': workbench.isEditorShown }]}>
   {#if learning.attempt?.status === 'temporary'}<Notice isBanner class="files-warning">{texts.inLesson}</Notice>{/if}
   <section class="files-tree flex-column" aria-label={texts.title} data-pane>
     <div class="files-head flex-row">
@@ -43,7 +43,7 @@
     {#if lab.lab}<FileBrowser lab={lab.lab} />{/if}
     <div class="files-foot">
       {#if lab.lab && !parameters.readonly}<div class="file-buttons"><RecoveredButton /></div>{/if}
-      <p role="status" class:bad={workbench.status?.isBad}>{workbench.status?.text()}</p>
+      <p role="status" class={{ bad: workbench.status?.isBad }}>{workbench.status?.text()}</p>
       {#if !workbench.status && !parameters.readonly}<p class="files-hint fine-print">{texts.hint}</p>{/if}
     </div>
   </section>

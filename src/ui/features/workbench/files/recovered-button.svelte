@@ -8,6 +8,6 @@
   const count = $derived(recovered.listed.length);
 </script>
 
-<Button class="recovered-button" onclick={() => workbench.showRecovered(true)}
-  >{savingTexts().recovered.title}{count > 0 ? ` (${count})` : ''}</Button
->
+<Button class="recovered-button" onclick={() => workbench.showRecovered(true)}>
+  {savingTexts().recovered.title}{count > 0 ? ` (${count})` : ''}
+</Button>

@@ -69,19 +69,19 @@
   <p class="soft">{texts.lead(RECOVERED_LIMITS.count, RECOVERED_LIMITS.mebibytes)}</p>
   <div class="list" tabindex="-1" bind:this={list}>
     {#each times as { atMs, origin } (atMs)}
-      {@const files = recovered.listed.filter((file) => file.atMs === atMs)}
+      {const files = $derived(recovered.listed.filter((file) => file.atMs === atMs))}
       <div class="row head">
         <h3>{origin} <span class="fine-print">{dates.format(atMs)}</span></h3>
         {#if files.length > 1}{@render action(texts.restoreAll, origin, () => task.run(() => restore(files)))}{/if}
       </div>
       {#each files as file (file.id)}
-        {@const { id, path } = file}
+        {const { id, path } = $derived(file)}
         <div class="row">
           <p>
             <code>{path}</code>
-            <span class="fine-print"
-              >{[file.draft && texts.draft, recovered.unstored.includes(file) && texts.unstored].filter(Boolean).join(', ')}</span
-            >
+            <span class="fine-print">
+              {[file.draft && texts.draft, recovered.unstored.includes(file) && texts.unstored].filter(Boolean).join(', ')}
+            </span>
           </p>
           {@render action(texts.restore, path, () => task.run(() => restore([file])))}
           {@render action(texts.download, path, () => download(file))}

@@ -61,7 +61,7 @@
 </script>
 
 {#if view.lab && undo}
-  {@const { lab } = view}
+  {const lab = $derived(view.lab)}
   <div class="keep">
     <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
     <p class="fine-print">{learning.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
@@ -72,7 +72,7 @@
     <TaskOutcome {task} />
     <ul class="plain-list">
       {#each named as snapshot (snapshot.id)}
-        {@const { id, name, wallMs } = snapshot}
+        {const { id, name, wallMs } = $derived(snapshot)}
         <li>
           <b>{name}</b> <time class="fine-print" title={dateText(wallMs)}>{clockText(wallMs)}</time>
           <div class="row">

@@ -26,6 +26,10 @@
     paths = work.files.filter(({ line }) => line).map(({ path }) => path);
     return undefined;
   }
+
+  function choose(path: string, isChosen: boolean): void {
+    paths = isChosen ? [...paths, path] : paths.filter((other) => other !== path);
+  }
 </script>
 
 <h3>{texts.title}</h3>
@@ -34,7 +38,12 @@
 {#if work}
   {#each work.files as { path, line } (path)}
     <label class="file flex-row">
-      <input type="checkbox" value={path} disabled={!line} bind:group={paths} />
+      <input
+        type="checkbox"
+        value={path}
+        disabled={!line}
+        bind:checked={() => paths.includes(path), (isChosen) => choose(path, isChosen)}
+      />
       <span><code>~/{path}</code> {line ? '' : texts.tooLarge}</span>
     </label>
   {/each}

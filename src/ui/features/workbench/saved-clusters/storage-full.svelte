@@ -26,7 +26,8 @@
   <p role="alert"><Marked text={texts.storageFull[storage.isPaused ? 'paused' : (storage.fullWhile ?? 'writing')]} /></p>
   {#if lab && storage.fullWhile === 'writing'}<Button onclick={save}>{texts.file.save}</Button>{/if}
   <ReloadButton />
-  {#if !storage.isPaused}<Button aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}><Icon name="X" /></Button
-    >{/if}
+  {#if !storage.isPaused}<Button aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}>
+      <Icon name="X" />
+    </Button>{/if}
   <TaskOutcome {task} />
 </Notice>

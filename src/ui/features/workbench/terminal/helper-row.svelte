@@ -14,7 +14,7 @@
   }
 </script>
 
-<div class="keys small-text" class:framed={parent !== window} role="group" aria-label={terminalTexts().keys.title}>
+<div class={['keys small-text', { framed: parent !== window }]} role="group" aria-label={terminalTexts().keys.title}>
   <button
     type="button"
     aria-pressed={session.isControlHeld}
@@ -24,9 +24,9 @@
     {terminalTexts().keys.control}
   </button>
   {#each HELPER_KEYS as { label, name, data } (name)}
-    <button type="button" aria-label={terminalTexts().keys[name]} onpointerdown={keepFocus} onclick={() => session.type(data)}
-      >{label}</button
-    >
+    <button type="button" aria-label={terminalTexts().keys[name]} onpointerdown={keepFocus} onclick={() => session.type(data)}>
+      {label}
+    </button>
   {/each}
 </div>
 

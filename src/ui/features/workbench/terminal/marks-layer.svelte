@@ -35,9 +35,7 @@
 </script>
 
 <div
-  class="bar flex-row small-text"
-  class:floating={!hasBar}
-  class:ruled={hasBar && (pointers.length > 0 || view?.earlier)}
+  class={['bar flex-row small-text', { floating: !hasBar, ruled: hasBar && (pointers.length > 0 || view?.earlier) }]}
   role="group"
   aria-label={texts.title}
   tabindex="-1"
@@ -53,27 +51,30 @@
       }}
     >
       <MarkNumber>{mark.number}</MarkNumber><span aria-hidden="true">{ARROWS[direction!]}</span>
-      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${markedText(mark.found[0]!)}"`)}</span
-      >
+      <span class={hasBar ? 'label' : 'visually-hidden'}>
+        {texts.scroll[direction!](mark.heading ?? `"${markedText(mark.found[0]!)}"`)}
+      </span>
     </button>
   {/each}
   {#if hasBar && view?.earlier}
-    {@const { command, rows: count } = view.earlier}
+    {const { command, rows: count } = $derived(view.earlier)}
     <button
       type="button"
       class="flex-row earlier"
       onclick={(event) => {
         keepFocus(event);
         session.marks?.revealStart(command);
-      }}><span aria-hidden="true">↑</span><span class="label">{texts.earlier(count)} <code>{command.line}</code></span></button
+      }}
     >
+      <span aria-hidden="true">↑</span><span class="label">{texts.earlier(count)} <code>{command.line}</code></span>
+    </button>
   {/if}
   {#each view?.marks ?? [] as { mark } (mark.number)}<p class="visually-hidden">{mark.description}</p>{/each}
 </div>
 {#if view}
   <div class="layer" aria-hidden="true" style:--column="{view.cellPx.width}px" style:--row="{view.cellPx.height}px">
     {#each rows as row (row)}
-      {@const badge = badgeText(view.highlights.filter((each) => each.row === row && each.isFirstRow))}
+      {const badge = $derived(badgeText(view.highlights.filter((each) => each.row === row && each.isFirstRow)))}
       <div class="tint" style:--y={row}></div>
       {#if badge}<div class="badge" style:--y={row} data-mark-badge><MarkNumber>{badge}</MarkNumber></div>{/if}
     {/each}

@@ -147,7 +147,7 @@
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the keyboard reaches the screen itself) -->
-<div class="shell flex-column fill" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus} onclick={onClick}>
+<div class={['shell flex-column fill', { hidden: !isShown || isCovered }]} bind:this={shell} onfocusin={onFocus} onclick={onClick}>
   {#if waiting !== ''}
     <p>{waiting}</p>
   {:else if station?.state === 'stuck'}
@@ -160,7 +160,7 @@
     </p>
   {/if}
   {#if hasHint}<p class="hint">{texts.hint}</p>{/if}
-  <div class="marked-screen fill" class:hidden={terminals.isTranscript} class:gutter={views.learning.lesson !== undefined}>
+  <div class={['marked-screen fill', { hidden: terminals.isTranscript, gutter: views.learning.lesson !== undefined }]}>
     {#if terminals.marks.length > 0 && !isAside && tabId !== undefined}<Lazy load={loadMarks} props={{ session }} />{/if}
     <div class="screen" {@attach screen}></div>
   </div>

@@ -33,15 +33,14 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape closes it from any of its buttons) -->
 <div
-  class="review flex-column breakable"
-  class:has-diff={phase === 'ready' && diffs.length > 0}
+  class={['review flex-column breakable', { 'has-diff': phase === 'ready' && diffs.length > 0 }]}
   role="group"
   aria-label={texts.label}
   bind:this={element}
   onkeydown={({ key }) => key === 'Escape' && onClose()}
 >
   <div class="head wrapping-row">
-    <p role="status" class:bad={isError}>
+    <p role="status" class={{ bad: isError }}>
       <strong>{heading}</strong>
       {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft">{review.command}</code>{/if}
     </p>

@@ -1,6 +1,6 @@
 /** Granted time in a real browser: it goes on whoever sets off work, and from where. */
 import { describe, expect, it } from 'vitest';
-import { createTimeKeeper, type BrowserMachine } from '#host/browser';
+import { TimeKeeper, type BrowserMachine } from '#host/browser';
 import { createBareMachine, processOf } from '../../../bare-machines.ts';
 
 const PORT = 9;
@@ -10,7 +10,7 @@ const RATE = 2;
 
 /** A server that reads and says nothing, a client linked to it, and who keeps their time at twice the real one. */
 async function keptMachines() {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   const link = new MessageChannel();
   const [server, client] = [await createBareMachine(SERVER, 'granted'), await createBareMachine(CLIENT, 'granted')];
   const attach = (name: string, host: BrowserMachine): void => {
@@ -33,7 +33,7 @@ async function keptMachines() {
 }
 
 /** Sees lab time get on by 200 ms, or fails. */
-async function expectTimeToGoOn(keeper: ReturnType<typeof createTimeKeeper>): Promise<void> {
+async function expectTimeToGoOn(keeper: TimeKeeper): Promise<void> {
   const { labMs } = keeper.status();
   await expect.poll(() => keeper.status().labMs, { interval: 10 }).toBeGreaterThanOrEqual(labMs + 200);
 }

@@ -86,6 +86,13 @@ test.each([
   expect(await learner.lesson.part('[data-does=act] svg').count()).toBe(Number(staysPressed));
 });
 
+test('a short wait, which runs at real speed, isn’t called fast-forwarding', async () => {
+  const learner = await press(Array.from({ length: 100 }, () => '{ wait: 2s }'));
+  await work(learner);
+  await open.page.getByText('Working…').waitFor();
+  expect(await learner.lesson.part('[role=timer]').count()).toBe(0);
+});
+
 test.each([
   ['a command that will change something', ['until test -f go; do sleep 1; done; touch done']],
   ['a wait between two changes', [POWER_OFF, '{ wait: 1h, until: \'configmaps.exists(c, c.metadata.name == "go")\' }', POWER_ON]],

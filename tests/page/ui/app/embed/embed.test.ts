@@ -54,6 +54,9 @@ describe('embedded', () => {
       await frame.getByRole('radio', { name: 'over 10 s' }).click();
       await button('Power off the leader').click();
       await says(/The next write succeeded after \d\.\d s\. You predicted: over 10 s/);
+      const told = await frame.locator('section.task').innerText();
+      const [written, elected] = [/succeeded after ([\d.]+)/, /([\d.]+)\ss after the failure/].map((time) => Number(time.exec(told)?.[1]));
+      expect(written).toBeGreaterThanOrEqual(elected!);
       await frame.getByText(/^Power on control-plane-\d/).click();
       await button('Try again').click();
       await says('Step 1 of 3');
@@ -77,7 +80,8 @@ describe('embedded', () => {
       await frame.evaluate(() => lab.machines.powerOff('control-plane'));
       await embed(TINY);
       await says('The cluster isn’t ready.');
-      await frame.getByRole('region', { name: 'Kill the etcd leader' }).getByRole('button', { name: 'Power on control-plane' }).click();
+      expect(await frame.getByRole('region', { name: 'Kill the etcd leader' }).count()).toBe(0);
+      await frame.locator('.notice').getByRole('button', { name: 'Power on control-plane' }).click();
       await says(/^Healthy/);
       expect(await frame.locator('.notice[data-tone=error]').count()).toBe(0);
     });

@@ -80,13 +80,13 @@ describe('a stacked cluster that grows from two control plane nodes to three and
       await student.simulation.run(10_000);
       const healthy = await memberOf(student, 'control-plane-1', 'control-plane-2');
       const removal = await student.run(etcdctlOn('control-plane-1', `member remove ${healthy.id}`));
-      expect(removal).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: unhealthy cluster\n' });
+      expect(removal).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/\nError: etcdserver: unhealthy cluster\n$/) });
       const addition = await student.run(etcdctlOn('control-plane-1', 'member add control-plane-4 --peer-urls=https://10.0.0.14:2380'));
-      expect(addition).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: unhealthy cluster\n' });
+      expect(addition).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/\nError: etcdserver: unhealthy cluster\n$/) });
       const learner = await student.run(
         etcdctlOn('control-plane-1', 'member add control-plane-4 --learner --peer-urls=https://10.0.0.14:2380'),
       );
-      expect(learner).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: unhealthy cluster\n' });
+      expect(learner).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/\nError: etcdserver: unhealthy cluster\n$/) });
       expect(await voterNames(student, 'control-plane-1')).toHaveLength(3);
       await student.powerOn('control-plane-3');
       await everyApiServerReady(student);
@@ -125,7 +125,7 @@ describe('a stacked cluster of three that loses a machine for good', () => {
       expect(await nodeNames(student)).toContain('control-plane-2');
       expect(await voterNames(student, 'control-plane-1')).toContain('control-plane-2');
       await expect(student.settle(student.lab.machines.add({ role: 'control-plane', name: 'early' }), JOIN_LIMIT_MS)).rejects.toThrow(
-        /early cannot join .* check-etcd: etcd cluster is not healthy: failed to dial endpoint https:\/\/10\.0\.0\.12:2379/,
+        /early cannot join .* check-etcd: etcd cluster is not healthy: the status of member https:\/\/10\.0\.0\.12:2379 is not available/,
       );
       await student.settle(student.lab.machines.remove('early'));
       expect((await student.run('ssh control-plane-1 kubeadm init')).stderr).toContain('[ERROR Port-6443]: Port 6443 is in use');
@@ -186,7 +186,7 @@ describe('a stacked cluster of three that loses a machine for good', () => {
       const early = await student.run(onOther(`member promote ${learnerId}`));
       expect(early).toMatchObject({
         exitCode: 1,
-        stderr: 'Error: etcdserver: can only promote a learner member which is in sync with leader\n',
+        stderr: expect.stringMatching(/\nError: etcdserver: can only promote a learner member which is in sync with leader\n$/),
       });
       const initial = /ETCD_INITIAL_CLUSTER="([^"]+)"/.exec(said)![1]!;
       await student.sh(
@@ -210,7 +210,10 @@ describe('a stacked cluster of three that loses a machine for good', () => {
         .split('\n')
         .find((line) => !line.includes(name) && line !== '')!
         .split(', ')[3]!;
-      expect(await student.run(update(taken))).toMatchObject({ exitCode: 1, stderr: 'Error: etcdserver: Peer URLs already exists\n' });
+      expect(await student.run(update(taken))).toMatchObject({
+        exitCode: 1,
+        stderr: expect.stringMatching(/\nError: etcdserver: Peer URLs already exists\n$/),
+      });
       expect(await student.sh(update('https://10.0.0.13:2380,https://10.0.0.13:2390'))).toMatch(
         new RegExp(`^Member ${id.padStart(16)} updated in cluster [ 0-9a-f]{16}\n$`),
       );

@@ -29,7 +29,7 @@ const OBJECTS =
 const KUBELETS = 'kubectl get nodes -o jsonpath={.items[*].status.nodeInfo.kubeletVersion}';
 const FLAGS = 'cat /var/lib/kubelet/kubeadm-flags.env';
 
-describe('the cluster that d8f9c53a stored', () => {
+describe('the cluster that 0.2.0 stored', () => {
   let student: Student;
   let before: { data: string; objects: string };
   const sh = (line: string): Promise<string> => student.sh(line, UPGRADE_LIMIT_MS);

@@ -96,7 +96,7 @@ describe('with one control plane node', () => {
     await tell('kubectl create configmap dry --dry-run=server', 'send dryRun');
     await tell('kubectl get configmap plain', 'send fromEtcd');
     // The lab reads a list with a limit from etcd, and kubectl sets one by default.
-    await tell('kubectl get pods', 'send fromEtcd');
+    await tell('kubectl get pods', 'send fromCheckedCache');
     const listed = await tell('kubectl get pods --chunk-size=0', 'send fromCheckedCache');
     const local = await tell('kubectl create configmap dry --dry-run=client', 'local');
     expect([several, listed, local].map(({ root }) => isChangingCommand(root))).toEqual([true, false, false]);

@@ -22,7 +22,8 @@ it.each([
 it.each([
   [['AlwaysDeny'], accessTo('get', 'pods'), false, ''],
   [['AlwaysDeny'], accessTo('get', 'pods', { user: { name: 'root', groups: ['system:masters'] } }), true, ''],
-  [['AlwaysDeny'], accessTo('get', '/readyz'), true, ''],
+  [['RBAC'], accessTo('get', '/readyz'), true, ''],
+  [['AlwaysDeny'], accessTo('get', '/readyz'), false, ''],
   [['AlwaysDeny'], accessTo('get', '/metrics'), false, ''],
   [['AlwaysDeny', 'AlwaysAllow'], accessTo('get', 'pods'), true, ''],
   [['Node', 'RBAC'], accessTo('get', 'pods'), true, expect.stringMatching(/^RBAC: allowed by/)],

@@ -42,10 +42,12 @@ describe('an API server with 4 MiB of ConfigMaps', () => {
   it('holds memory for them', () => expect(heldBytes - emptyBytes).toBeGreaterThan(3 * MIB));
 
   it('charges for what it sends, and for what it reads from etcd', async () => {
+    const exact = `resourceVersion=${lab.etcd.revision}&resourceVersionMatch=Exact`;
     expect(await costOf('')).toBeCloseTo(50, -1);
-    expect(await costOf('?limit=500')).toBeCloseTo(80, -1);
+    expect(await costOf('?limit=500')).toBeCloseTo(50, -1);
+    expect(await costOf(`?${exact}`)).toBeCloseTo(80, -1);
     expect(await costOf('?labelSelector=none')).toBeLessThan(2);
-    expect(await costOf('?labelSelector=none&limit=500')).toBeCloseTo(30, -1);
+    expect(await costOf(`?labelSelector=none&${exact}`)).toBeCloseTo(30, -1);
     expect(await costOf('?watch=1&timeoutSeconds=1')).toBeCloseTo(50, -1);
   });
 

@@ -51,9 +51,10 @@ describe('a server whose Secrets are encrypted', () => {
 
     // It never gets ready: its caches cannot be filled.
     const without = await served('[{identity: {}}]', false);
-    expect((await without.ask({ path: `${path}/new` })).json.message).toContain(
-      'unable to transform key "/registry/secrets/default/new": identity transformer tried to read encrypted data',
-    );
+    expect((await without.ask({ path: `${path}/new` })).json).toMatchObject({
+      reason: 'InternalError',
+      message: 'Internal error occurred: no matching prefix found',
+    });
   });
 });
 
@@ -100,6 +101,19 @@ describe('an encrypting client', () => {
     await inner.txn({ compare: [], success: [{ deleteRange: { key } }], failure: [] });
     await put(client(inner, two), 'second');
     await put(client(inner, one), 'third');
-    expect(seen).toEqual(['first', '', `unable to transform key "${key}": no matching prefix found`]);
+    expect(seen).toEqual(['first', '', 'no matching prefix found']);
+  });
+
+  it.each([
+    [one, keyed('aescbc', 'other', btoa('3'.repeat(32))), 'no matching key was found for the provided AES transformer'],
+    [two, keyed('secretbox', 'other', btoa('3'.repeat(32))), 'no matching key was found for the provided Secretbox transformer'],
+    [one, `${two}, ${identity}`, 'no matching prefix found'],
+    [identity, one, 'no matching prefix found'],
+  ])("says why it can't read a value, and names the key in a list (%#)", async (writer, providers, reason) => {
+    const inner = createMemoryEtcd(createManualClock());
+    await put(client(inner, writer), 'secret');
+    const reader = client(inner, providers);
+    await expect(reader.range({ key })).rejects.toMatchObject({ message: reason });
+    await expect(reader.range({ key, rangeEnd: `${key}z` })).rejects.toThrow(`unable to transform key "${key}": ${reason}`);
   });
 });

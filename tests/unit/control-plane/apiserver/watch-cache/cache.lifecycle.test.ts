@@ -1,5 +1,5 @@
 /** One cache on its own: starting, waiting for revisions, resuming from a checkpoint and stopping. */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { kindOf } from '#api';
 import type { etcd } from '#contracts';
 import { etcdError } from '#etcd/errors';
@@ -120,15 +120,31 @@ it.each([
   expect([names(), cache.revision]).toEqual([expected, revision]);
 });
 
-it('prefers etcd to its checkpoint', async () => {
+it.each([
+  ['prefers etcd to its checkpoint if etcd has moved on', ['x/a', 'x/b'], ['a', 'b']],
+  ['stays stale if etcd was restored to an earlier revision', [], ['a']],
+  ['stays stale if a restored etcd has reached its revision with other writes', ['x/b'], ['a']],
+])('%s', async (_, history, expected) => {
   const first = createTestCheckpoint();
   const before = setUp(first);
   await before.write('x/a');
   await before.cache.start();
-  const { clock, cache, names } = setUp(first.resume());
+  const { clock, cache, names, write } = setUp(first.resume());
+  for (const path of history) await write(path);
   await cache.start();
   await clock.advance(500);
-  expect(names()).toEqual([]);
+  expect(names()).toEqual(expected);
+});
+
+it('lists again without a pause if the election of a resumed etcd interrupts its list', async () => {
+  const first = createTestCheckpoint();
+  await setUp(first).cache.start();
+  const { etcd, cache, names, write } = setUp(first.resume());
+  await write('x/a');
+  vi.spyOn(etcd, 'range').mockRejectedValueOnce(etcdError('leaderChanged'));
+  void cache.start();
+  await settle();
+  expect(names()).toEqual(['a']);
 });
 
 /** Makes etcd refuse watches with `watchError` and lists with a timeout, until the returned function is called. */

@@ -5,6 +5,7 @@ import { header, type Program } from '#host';
 import { controllerManager } from '../../../../../src/control-plane/controllers/manager/manager.ts';
 import type { ControllerSettings, ManagerController } from '../../../../../src/control-plane/controllers/manager/settings.ts';
 import { fakeCluster } from '../../../kubernetes/client/fake-api.ts';
+import { selfSignedPem } from '../../apiserver/lab/process.ts';
 import { objectOf } from '../control-loop-bench.ts';
 
 /** Runs a controller for each account. Each one reads a pod with its own name, once its informer has listed a node. */
@@ -33,7 +34,7 @@ async function startManager(flags: string[], accounts: Record<string, string | u
     return undefined;
   };
   const program: Program = (process) => {
-    process.files.write('/ca.crt', 'PEM');
+    process.files.write('/ca.crt', selfSignedPem('kubernetes').certificate);
     return controllerManager(controllers)(process);
   };
   start(program, 'kube-controller-manager', ['--leader-elect=false', '--secure-port=0', ...flags]);
@@ -72,7 +73,7 @@ test('reads the settings from its flags', async () => {
   const flags = ['--root-ca-file=/ca.crt', '--service-cluster-ip-range=10.96.0.0/12,fd00::/112', '--node-cidr-mask-size-ipv4=26'];
   const { settings } = await startManager([...flags, '--allocate-node-cidrs', '--cluster-signing-duration=1h']);
   expect(settings).toMatchObject({
-    rootCa: 'PEM',
+    rootCa: expect.stringContaining('BEGIN CERTIFICATE'),
     serviceCidrs: ['10.96.0.0/12', 'fd00::/112'],
     nodeCidrMaskSize: 26,
     allocateNodeCidrs: true,

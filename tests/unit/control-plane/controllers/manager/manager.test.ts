@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { controllers } from '../../../../../src/control-plane/controllers/all-controllers.ts';
-import { enabledControllers } from '../../../../../src/control-plane/controllers/manager/manager.ts';
+import { enabledControllers, unknownControllers } from '../../../../../src/control-plane/controllers/manager/manager.ts';
 
 /** What `--controllers` of the real one knows, but for those of clouds. */
 const KNOWN = `bootstrap-signer-controller certificatesigningrequest-approving-controller certificatesigningrequest-cleaner-controller
@@ -25,6 +25,11 @@ describe('--controllers', () => {
     expect(names(['*', '-nodelifecycle'])).not.toContain('node-lifecycle-controller');
     expect(names(['job'])).toEqual(['job-controller']);
     expect(names([])).toEqual(names(['*']));
+  });
+
+  it('finds the names that select nothing', () => {
+    const words = ['*', 'tokencleaner', '-job-controller', '-replicaste', 'selinux-warning-controller'];
+    expect(unknownControllers(controllers, words)).toEqual(['-replicaste', 'selinux-warning-controller']);
   });
 
   it('knows every controller of kube-controller-manager 1.33, or docs/reference/DIFFERENCES.md says why not', () => {

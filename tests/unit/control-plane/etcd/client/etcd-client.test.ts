@@ -55,15 +55,15 @@ describe('a call', () => {
   });
 
   it.each([
-    [10_000, 100],
-    [110, 6],
-  ])('with a timeout of %d ms is tried %d times, 25 ms apart', async (timeoutMs, expected) => {
+    [10_000, 100, 'etcdserver: no leader'],
+    [110, 6, 'context deadline exceeded'],
+  ])('with a timeout of %d ms is tried %d times, 25 ms apart', async (timeoutMs, expected, error) => {
     const { client, answerWith, outcomeOf, simulation } = await setUp([1], { timeoutMs });
     let attempts = 0;
     await answerWith(1, () => Promise.reject((attempts++, etcdError('noLeader'))));
     await simulation.run(1_000);
     const startedMs = simulation.nowMs;
-    expect([await outcomeOf(client.range(PUT)), attempts]).toEqual(['etcdserver: no leader', expected]);
+    expect([await outcomeOf(client.range(PUT)), attempts]).toEqual([error, expected]);
     expect(simulation.nowMs - startedMs).toBeCloseTo(Math.min(timeoutMs, 99 * 25), 0);
   });
 

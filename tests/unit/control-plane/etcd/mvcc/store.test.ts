@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import { keyRange } from '../../../../../src/control-plane/etcd/mvcc/key-range.ts';

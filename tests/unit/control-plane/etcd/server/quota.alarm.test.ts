@@ -17,11 +17,11 @@ it('accepts a deletion in a database that is over its quota', async () => {
   });
 });
 
-it("raises its own alarm if another member's alarm refuses a write", async () => {
+it("raises no alarm of its own if another member's alarm refuses a write", async () => {
   const { one } = await oneMember();
   await one.call('Maintenance/Alarm', { action: 'ACTIVATE', memberId: '2', alarm: 'NOSPACE' });
   await expect(one.put('a')).rejects.toThrow(NO_SPACE);
-  expect(one.member.state.alarms().map(({ memberId }) => memberId)).toEqual(['1', '2']);
+  expect(one.member.state.alarms().map(({ memberId }) => memberId)).toEqual(['2']);
 });
 
 it("logs that it couldn't raise the alarm", async () => {

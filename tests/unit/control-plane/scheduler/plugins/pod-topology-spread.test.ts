@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '#api';
+import type { InformerFactory } from '#client';
+import { ownerSelectorOf } from '../../../../../src/control-plane/scheduler/owners.ts';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
 import { feasible, inZone, rejection, requeues, scoresOf, spread, term } from './fixtures.ts';
 import { info, pod, profileOf, storeOf } from '../world.ts';
@@ -95,14 +97,18 @@ describe('a soft constraint', () => {
 describe('the default constraints', () => {
   const metadata = { name: 'web', namespace: 'default' };
   const service = (selector?: object) => ({ services: storeOf({ metadata, spec: { selector } }) });
-  const replicasets = { replicasets: storeOf({ metadata, spec: { selector: term.labelSelector } }) };
+  const selectorFor = (kind: string) => (kind === 'ReplicationController' ? { app: 'a' } : term.labelSelector);
+  const informer = ({ kind }: { kind: string }) => ({ lister: storeOf({ metadata, spec: { selector: selectorFor(kind) } }) });
+  const owners = { ownerSelectorOf: (owned: Pod) => ownerSelectorOf({ informer } as unknown as InformerFactory, owned) };
   const ownedBy = (kind: string) => member({}, { ownerReferences: [{ kind, name: 'web', controller: true }] });
   const skipped = [undefined, undefined];
 
   it.each([
     ["spread a Service's pods", member(), service({ app: 'a' }), [66, 200]],
-    ["spread a ReplicaSet's pods", ownedBy('ReplicaSet'), replicasets, [66, 200]],
-    ['skip the pod of another kind of owner', ownedBy('Job'), replicasets, skipped],
+    ["spread a ReplicaSet's pods", ownedBy('ReplicaSet'), owners, [66, 200]],
+    ["spread a StatefulSet's pods", ownedBy('StatefulSet'), owners, [66, 200]],
+    ["spread a ReplicationController's pods", ownedBy('ReplicationController'), owners, [66, 200]],
+    ['skip the pod of another kind of owner', ownedBy('Job'), owners, skipped],
     ["skip a pod that a Service doesn't select", member(), service({ app: 'b' }), skipped],
     ['skip a pod if the Service has no selector', member(), service(), skipped],
     ['skip a pod with its own constraints', member(hard()), service({ app: 'a' }), skipped],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { problemText, translateLesson } from '#lessons';
+import { problemText, readLesson, translateLesson } from '#lessons';
 import { fingerprintOf } from '../../../../../src/lessons/engine/attempts/fingerprint.ts';
 import { outlineOf } from '../../../../../src/lessons/engine/file/targets.ts';
 import { lacksValues, passedStepOf } from '../../../../../src/lessons/engine/passed-step.ts';
@@ -60,6 +60,21 @@ it.each([
   [`{ etcd: ${'long '.repeat(10)}}`, 'line 9: a note should have at most 48 characters'],
 ])('warns about the focus %s', (focus, warning) => {
   expect(withFocus(focus).warnings.map(problemText)).toEqual([expect.stringContaining(warning)]);
+});
+
+it("warns about a checklist's rows that aren't machines of the cluster", () => {
+  const warningsAbout = (ids: readonly string[], isChecklist: boolean): string[] => {
+    const rows = ids.map((id) => `\n  ${id}: { says: A row, truth: up }`).join('');
+    const guess = fence('guess', `checklist: ${isChecklist}\nchoices: { down: Outage, up: Survived }\nrows:${rows}`);
+    const text = `---\nid: a\ntitle: A\ncluster: { controlPlanes: 3, workers: 1, hosts: [spare] }\n---\n## A${guess}`;
+    return readLesson(text, 'a.md').warnings.map(problemText);
+  };
+  expect(warningsAbout(['load-balancer', 'control-plane-3', 'worker-1', 'spare'], true)).toEqual([]);
+  expect(warningsAbout(['etcd', 'worker-2'], false)).toEqual([]);
+  expect(warningsAbout(['worker-1', 'etcd', 'worker-2'], true)).toEqual([
+    expect.stringContaining('line 12: the cluster starts without a machine named "etcd"'),
+    expect.stringContaining('line 13: the cluster starts without a machine named "worker-2"'),
+  ]);
 });
 
 it('refuses what can never be drawn', () => {

@@ -1,4 +1,5 @@
 /** Found and Expected are derived from expressions whose authors have done nothing for them. */
+// @covers src/texts/de/findings.ts
 import type { Lab } from '#lab';
 import { lessonHeads, lessonOf, readLesson, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';

@@ -102,7 +102,7 @@ test("a quiz keeps each question's first answer, its best score and its latest s
 
 test('a solved fault, an opened hint, a revealed solution and a reviewed card are never taken back', () => {
   const device = new FakeDevice();
-  const reviewed = { atMs: 1, dueMs: 900, memory: { stability: 1, difficulty: 1, reps: 1, lapses: 0, state: 2 } };
+  const reviewed = { atMs: 1, dueMs: 900, memory: { stability: 1, difficulty: 1, reps: 1, lapses: 0, state: 2 as const } };
   device.progress().merge({
     faults: [['a', { isSolved: true }]],
     help: [['a/1', { hints: 2, isRevealed: true, atMs: 1 }]],

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { createTimeKeeper } from '../../../../../src/os/host/browser/time-keeper.ts';
+import { TimeKeeper } from '../../../../../src/os/host/browser/time-keeper.ts';
 import { realNowMs } from '../../../../../src/os/host/browser/time-protocol.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -12,7 +12,7 @@ it.each([
   ['follows real time', 0, 60_000],
   ['leaves out all but a few seconds of a sleep', 3_600_000, 67_000],
 ])('free time %s', (_title, sleptMs, labMs) => {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   vi.advanceTimersByTime(60_000);
   const awakeMs = performance.now() + sleptMs;
   vi.spyOn(performance, 'now').mockReturnValue(awakeMs);
@@ -26,7 +26,7 @@ it.each([
   ['leaves out a short sleep too', [4_000, 4_000], 60_000],
   ["doesn't go back for one machine that was busy", [4_000, 0], 64_000],
 ])('free time %s', (_title, gapsMs, labMs) => {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   const startMs = realNowMs();
   const ports = gapsMs.map(() => ({ postMessage() {}, close() {} }) as unknown as MessagePort);
   ports.forEach((port, at) => keeper.attach(`m${at}`, port));
@@ -44,7 +44,7 @@ it.each([
   ['reaches its rate if the machine keeps up', 0, 10],
   ['waits for a slow machine', 25, 2],
 ])('granted time %s, and reports the true rate', (_title, answersAfterMs, trueRate) => {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   const port = {
     postMessage({ round = 0 }) {
       const data = { kind: 'idle', round, balance: 0, deadlineMs: 0 };
@@ -63,7 +63,7 @@ it.each([
 
 /** A keeper at 1× with one machine, which takes `answersAfterMs` for each grant, and never answers if that's Infinity. */
 function keeperWithMachine() {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   const send = (data: object): void => void port.onmessage!({ data } as MessageEvent);
   const machine = { answersAfterMs: 0, reportLate: () => send({ kind: 'late' }) };
   let round = 0;
@@ -126,7 +126,7 @@ it("a late report that arrives after a pause doesn't end it", () => {
 });
 
 it('asks a machine that has not answered its grant, once, when another has received a frame without replying', () => {
-  const keeper = createTimeKeeper();
+  const keeper = new TimeKeeper();
   onTestFinished(() => keeper.close());
   const [sender, receiver] = ['sender', 'receiver'].map((name) => {
     const port = { postMessage: vi.fn(), close() {}, onmessage: vi.fn() };

@@ -5,6 +5,8 @@ import { clusterConfigurationText } from '../../../../../src/tools/kubeadm/boots
 import { parseClusterConfiguration } from '../../../../../src/tools/kubeadm/configuration-file.ts';
 import { caCertHash, discover, isSignedByToken } from '../../../../../src/tools/kubeadm/join/discovery.ts';
 import { derivedClusterPki } from '../../../../../src/tools/kubeadm/pki.ts';
+import { DEFAULT_TIMEOUTS } from '../../../../../src/tools/kubeadm/timeouts.ts';
+import { Waiter } from '../../../../../src/tools/kubeadm/waiter.ts';
 import { createWorkbench } from '../../../os/shell/workbench.ts';
 
 const crypto = createCrypto(seededRandom('join'));
@@ -37,7 +39,12 @@ describe('discovery by token', () => {
       ),
     );
     const token = 'abcdef.0123456789abcdef';
-    const attempt = discover(process, { endpoint: '127.0.0.1:6443', token, credentials: { token }, caHashes: [] });
+    const attempt = discover(new Waiter(process, { ...DEFAULT_TIMEOUTS, discovery: 1_000 }), {
+      endpoint: '127.0.0.1:6443',
+      token,
+      credentials: { token },
+      caHashes: [],
+    });
     await expect(drive(attempt)).rejects.toThrow('could not find a JWS signature');
     await drive(process.clock.sleep(100));
     expect(process.network.sockets().filter(({ remote }) => remote)).toEqual([]);

@@ -1,5 +1,5 @@
 /** What a learning platform is told, and what fits into it. */
-// @covers src/texts/scorm-texts.ts
+// @covers src/texts/en/scorm.ts
 // @covers src/course/scorm-package.ts
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { taskHeads, trackOf, type LessonProgress, type TaskResult } from '#lesso
 import { PATH } from '../../../../../src/lessons/content/path.ts';
 import { QUESTIONS } from '../../../../../src/ui/features/course/quiz/questions.ts';
 import { startRecordSync } from '../../../../../src/ui/app/scorm/record-sync.ts';
-import { scormTexts } from '../../../../../src/texts/scorm-texts.ts';
+import { SCORM_TEXTS } from '../../../../../src/texts/en/scorm.ts';
 import {
   stepCountsOf,
   resumed,
@@ -91,7 +91,7 @@ describe('with the real lessons', async () => {
   const counted = Object.fromEntries(
     lessons.filter(({ core, part }) => core && trackOf(part) === 'architecture').map(({ id, steps }) => [id, steps.length]),
   );
-  /** The code of commit bad3f7c wrote these records and reported these standings, when the core had 12 lessons. */
+  /** Version 0.1.0 wrote these records and reported these standings, when the core had 12 lessons. */
   const earlier = JSON.parse(readFileSync('tests/fixtures/scorm-records.json', 'utf8')) as {
     name: string;
     suspendData: string;
@@ -226,7 +226,12 @@ describe.for([
     const lms = Object.assign(openLms([version, platform], host), { isLive });
     const session = beginSession(version, findApi(version, Object.assign(host, { parent: host }) as unknown as Window)!);
     let line = '';
-    const attendance = startRecordSync(session, { version, steps: { a: 2, b: 2 }, known }, browser, (text) => (line = text(scormTexts.en)));
+    const attendance = startRecordSync(
+      session,
+      { version, steps: { a: 2, b: 2 }, known },
+      browser,
+      (text) => (line = text(SCORM_TEXTS.en)),
+    );
     onTestFinished(() => void (lms.state === 'running' && attendance.end()));
     const lessons = attendance.progress('tabernetes-progress');
     return { ...attendance, lms, lessons, line: () => line, play: (marks: Record<string, string>) => lessons.write(stored(marks)) };
@@ -294,7 +299,7 @@ describe.for([
     const only = openWindow(platform);
     only.play({ a: 'xx' });
     only.end();
-    expect([platform, only.lessons.read(), only.line()]).toEqual([before, stored({ a: 'xx' }), scormTexts.en.notCounted]);
+    expect([platform, only.lessons.read(), only.line()]).toEqual([before, stored({ a: 'xx' }), SCORM_TEXTS.en.notCounted]);
   });
 });
 

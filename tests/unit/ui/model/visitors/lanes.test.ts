@@ -17,6 +17,8 @@ it.each([
   ['ok 60, failing 0', 'Down for 1 s', 2],
   ['ok 60, failing 6, ok 30', 'Back after 6 s', 2],
   ['ok 60, partial 55, ok 30', 'Was partly failing for 55 s', 2],
+  ['ok 60, partial 5, ok 7', 'Measuring…', 2],
+  ['ok 60, partial 5, ok 8', 'Was partly failing for 5 s', 2],
   ['ok 60, partial 20, failing 6, partial 3, ok 30', 'Back after 6 s', 2],
   ['failing 9, ok 30, partial 5, ok 30', 'Was partly failing for 5 s', 2],
   ['ok 60, failing 16, ok 1, failing 1, ok 30', 'Back after 18 s', 2],
@@ -27,6 +29,15 @@ it.each([
 ])('judges "%s" as "%s" in a window of %i minutes', (runs, verdict, minutes) => {
   const { changes, shown } = laneOf(runs);
   expect([verdictText(verdictOf(changes, shown)), (shown.toMs - shown.fromMs) / 60_000]).toEqual([verdict, minutes]);
+});
+
+it.each([
+  ['ok 60', 'Measuring…'],
+  ['ok 50, partial 10', 'Measuring…'],
+  ['ok 50, failing 10', 'Down for 10 s'],
+])('waits for the results after %s while every attempt must fail', (runs, verdict) => {
+  const { changes, shown } = laneOf(runs);
+  expect(verdictText(verdictOf(changes, shown, true))).toBe(verdict);
 });
 
 it('claims nothing about the present once the reports have stopped', () => {
@@ -89,11 +100,11 @@ it.each([
   expect(segments.map(({ label }) => label)).toEqual(labels);
 });
 
-it('places each period in the window, extends the current one to now, and counts accepted writes', () => {
+it('places each period in the window, draws nothing for pending results, and counts accepted writes', () => {
   const all = periods(['ok', 20], ['failing', 10], ['ok', 30], ['partial', 55, 'timeout']);
   const segments = segmentsOf(all, { fromMs: 40_000, toMs: 120_000 }, { kind: 'changes', widthPx: 800, hidesCause: false });
   expect(segments).toMatchObject([
     { state: 'ok', start: 0, length: 0.25, description: '30 s: 120 of 120 accepted.' },
-    { state: 'partial', start: 0.25, length: 0.75, description: '55 s: partly failing: timeout · 165 of 220 accepted.' },
+    { state: 'partial', start: 0.25, length: 55 / 80, description: '55 s: partly failing: timeout · 165 of 220 accepted.' },
   ]);
 });

@@ -58,5 +58,7 @@ it('gives a fault its label before a later election, and the chosen moment befor
   expect(labelsWith()).toEqual(['cp-2 is off: quorum lost']);
   const earlier = [{ wallMs: 60_000, fact: fault('cp-3'), losesQuorum: true }];
   expect(momentMarks([], undefined, earlier)).toEqual([{ wallMs: 60_000, text: 'cp-3 is off: quorum lost', isFault: true }]);
+  const withLaterFault = momentMarks([], undefined, [...earlier, { wallMs: 70_000, fact: fault('worker-1'), losesQuorum: false }]);
+  expect(placeLabels(withLaterFault, SHOWN, 200).map(({ texts }) => texts)).toEqual([['cp-3 is off: quorum lost', 'worker-1 is off']]);
   expect(labelsWith(moments[2])).toEqual(['cp-3 is the etcd leader']);
 });

@@ -8,7 +8,7 @@ const visitOf = (name: string, run: Run) => ({ target: { ...SHOP, name }, period
 
 it.each<[Run, Run[0], boolean, string | undefined]>([
   [['ok', 9], 'ok', false, undefined],
-  [['ok', 9], 'failing', false, '`shop` keeps serving visitors, but you can’t change anything'],
+  [['ok', 9], 'failing', false, '`shop` is serving visitors, but you can’t change anything'],
   [['partial', 9], 'ok', false, 'Some visits to `web` are failing'],
   [['failing', 9], 'failing', false, '`web` isn’t serving visitors, and you can’t change anything'],
   [['failing', 9, 'blocked by a NetworkPolicy'], 'ok', false, 'A NetworkPolicy is blocking visitors to `web`'],
@@ -35,6 +35,18 @@ it.each([
   const pod = { metadata: { name: 'shop' }, spec: { containers: [] }, status: { podIP, phase } } as unknown as PodObject;
   expect(servingOf([{ target: SHOP, periods: [], backends }], [pod], true)).toBe(serving);
   expect(servingOf([{ target: SHOP, periods: [], backends }], [pod], false)).toBe(serving === 'failing' ? serving : undefined);
+});
+
+it('stops calling a pod failing as soon as the headline does', () => {
+  const backends = [{ address: '10.0.0.2', served: 2, failed: 1 }];
+  const pod = {
+    metadata: { name: 'shop' },
+    spec: { containers: [] },
+    status: { podIP: '10.0.0.2', phase: 'Running' },
+  } as unknown as PodObject;
+  const after = (...runs: Run[]) => servingOf([{ target: SHOP, periods: periods(...runs), backends }], [pod], true);
+  expect(after(['ok', 10], ['failing', 2])).toBe('failing');
+  expect(after(['failing', 10], ['ok', 1])).toBe('serving');
 });
 
 it.each([

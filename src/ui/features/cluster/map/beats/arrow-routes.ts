@@ -40,7 +40,7 @@ const between = ([x1, y1]: Point, [x2, y2]: Point): Box => ({
   height: Math.abs(y1 - y2),
 });
 
-const overlap = (a: Box, b: Box): boolean => a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
+export const overlap = (a: Box, b: Box): boolean => a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
 const segmentsOf = (path: readonly Point[]): Box[] => path.slice(1).map((point, at) => between(path[at]!, point));
 
 /** The search needs more room than there is between the tiles of two narrow cards. */
@@ -70,7 +70,7 @@ export class Terrain {
   readonly #columns: number;
   readonly #rows: number;
   readonly #costs: Uint8Array;
-  /** What no label may cover: texts, other labels and lines. */
+  /** What no label may cover: texts, other labels, lines, and boxes that are kept free. */
   readonly #texts: Box[] = [];
   readonly #lines: (readonly Point[])[] = [];
 
@@ -83,6 +83,11 @@ export class Terrain {
   add(box: Box, cost: number, marginPx = 0): void {
     if (cost === COSTS.text) this.#texts.push(grown(box, marginPx));
     for (const cell of this.#cellsIn(grown(box, marginPx))) this.#costs[cell] = Math.max(this.#costs[cell]!, cost);
+  }
+
+  /** Keeps labels off a box, but lets paths cross it. */
+  keepLabelsOff(box: Box): void {
+    this.#texts.push(box);
   }
 
   /** Returns the corners of the cheapest path, which later paths and labels then avoid. It's empty if the area has no room for one. */

@@ -85,7 +85,7 @@
   <svg class="map-layer">
     {#each drawn as { paths, hasFailed }, at (at)}
       {#each paths as path, part (part)}
-        <g class:failed={hasFailed}>
+        <g class={{ failed: hasFailed }}>
           <path class="halo" d={lineOf(path)} />
           <path class="line" d={lineOf(path)} />
           <path class="head" d={headOf(path)} />
@@ -94,9 +94,10 @@
     {/each}
   </svg>
   {#each drawn as { label, icon, labelBox: box, hasFailed }, at (at)}
-    {#if box}<span class:failed={hasFailed} style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px"
-        ><Icon name={icon} /> {label}</span
-      >{/if}
+    {#if box}<span class={{ failed: hasFailed }} style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px">
+        <Icon name={icon} />
+        {label}
+      </span>{/if}
   {/each}
 </div>
 

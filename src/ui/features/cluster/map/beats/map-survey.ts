@@ -3,7 +3,7 @@ import type { IconName } from '../../../../components/icons.ts';
 import { zoomOf } from '../../../../components/styles/zoom-of.ts';
 import type { BeatArrow } from '../../../../model/trace/beats/beat.ts';
 import type { Box } from '../link-shapes.ts';
-import { beside, COSTS, Terrain, type Point } from './arrow-routes.ts';
+import { beside, COSTS, overlap, Terrain, type Point } from './arrow-routes.ts';
 
 const LABEL = { heightPx: 18, paddingPx: 28 };
 /** How far two opposite arrows are from the path that they share. */
@@ -100,6 +100,9 @@ export function drawArrows(survey: Survey, arrows: readonly BeatArrow[], textWid
   // Messages between etcd's members stay in its band, which runs through the cards.
   const isInBand = arrows.every(({ from, to }) => from.endsWith('/etcd') && to.endsWith('/etcd'));
   for (const box of isInBand ? [] : survey.cards) terrain.add(box, COSTS.card, 3);
+  // A label on a machine or a tile that takes no part would seem to be about that one.
+  for (const box of isInBand ? [] : [...survey.cards, ...survey.tiles])
+    if (!survey.stops.flat().some((stop) => overlap(stop, box))) terrain.keepLabelsOff(box);
   for (const box of survey.tiles) terrain.add(box, COSTS.tile, 1);
   for (const box of survey.texts) terrain.add(box, COSTS.nearText, 5);
   for (const box of survey.texts) terrain.add(box, COSTS.text, 1);

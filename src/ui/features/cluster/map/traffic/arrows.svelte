@@ -16,7 +16,7 @@
   const toneOf = ({ from, to, isFailed }: Edge): string => (isFailed ? 'failing' : from === chosen || to === chosen ? 'chosen' : 'plain');
 </script>
 
-<svg class="map-layer" aria-hidden="true" class:faint={behind}>
+<svg class={['map-layer', { faint: behind }]} aria-hidden="true">
   {#if behind}<clipPath id="{id}-free"><path clip-rule="evenodd" d="M0 0H99999V99999H0z{behind.map(outline).join('')}" /></clipPath>{/if}
   {#each ['plain', 'chosen', 'failing'] as tone (tone)}
     <g class={tone} clip-path={behind && `url(#${id}-free)`}>
@@ -30,7 +30,7 @@
   {/each}
   {#each lines.filter(({ edge }) => edge.isFailed) as { edge, x, y } (edge.key)}
     <g class="failing" transform="translate({x} {y})">
-      <circle r="6" class:barred={edge.policies.length > 0} />
+      <circle r="6" class={{ barred: edge.policies.length > 0 }} />
       <path d={edge.policies.length > 0 ? 'M-4 4l8 -8' : 'M-4 4l8 -8m0 8l-8 -8'} />
     </g>
   {/each}

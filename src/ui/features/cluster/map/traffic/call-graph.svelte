@@ -31,13 +31,12 @@
 <div class="graph" role="group" aria-label={texts.graph} style:width="{graph.width}px" style:height="{graph.height}px">
   <Arrows lines={graph.lines} {chosen} />
   {#each graph.parts as { part, x, y, width }, at (part)}
-    {@const pods = traffic.directory.podsOf(part)}
-    {@const isFailed = traffic.edges.some((edge) => edge.to === part && edge.isFailed)}
+    {const pods = $derived(traffic.directory.podsOf(part))}
+    {const isFailed = $derived(traffic.edges.some((edge) => edge.to === part && edge.isFailed))}
     <button
       type="button"
       tabindex={at === 0 ? 0 : -1}
-      class:failing={isFailed}
-      class:deserted={pods.length === 0}
+      class={{ failing: isFailed, deserted: pods.length === 0 }}
       aria-pressed={part === chosen}
       title={part}
       style:left="{x}px"
@@ -46,16 +45,16 @@
       style:height="{PART_PX}px"
       onclick={() => open(part)}
     >
-      <b class="truncated"
-        >{#if isFailed}<i role="img" aria-label={texts.failed}><Icon name="X" /></i>{/if}
-        {nameOf(part)}</b
-      >
+      <b class="truncated">
+        {#if isFailed}<i role="img" aria-label={texts.failed}><Icon name="X" /></i>{/if}
+        {nameOf(part)}
+      </b>
       {#if namespaceOf(part)}
-        <small class="truncated soft"
-          >{texts.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
+        <small class="truncated soft">
+          {texts.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
             ? ` · ${namespaceOf(part)}`
-            : ''}</small
-        >
+            : ''}
+        </small>
       {/if}
       <SpotBadge spot={spotlight.at({ machine: `part:${part}`, isMachine: true })} />
     </button>

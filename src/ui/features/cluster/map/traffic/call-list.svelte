@@ -19,7 +19,7 @@
 </script>
 
 {#snippet end({ part, pod }: End)}
-  {@const found = lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0]}
+  {const found = $derived(lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0])}
   {#if found}<Button variant="link" onclick={() => router.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</Button>
   {:else}{nameOf(part)}{part.includes('/') ? ` (${texts.pods(0, 0)})` : ''}{/if}
 {/snippet}
@@ -31,7 +31,7 @@
       <li class="breakable">
         {#if named}{@render end(call[named])}{:else}{@render end(call.from)} → {@render end(call.to)}{/if}
         <span class="soft">{call.address}</span>
-        <div class:soft={!call.isFailed}>
+        <div class={{ soft: !call.isFailed }}>
           {#if call.isFailed}<b><Icon name="X" /> {texts.failed}:</b>{/if}
           {call.answer || texts.noAnswer}
         </div>

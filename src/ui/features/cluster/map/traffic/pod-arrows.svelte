@@ -54,7 +54,7 @@
 <div class="map-layer" aria-hidden="true" {@attach measure}>
   {#if hops.length === 0}<Arrows {lines} {chosen} {behind} />{/if}
   {#each hops as { pod }, at (at)}
-    {@const box = hops.findIndex((hop) => hop.pod === pod) === at ? chips[pod ?? ''] : undefined}
+    {const box = $derived(hops.findIndex((hop) => hop.pod === pod) === at ? chips[pod ?? ''] : undefined)}
     {#if box}<span style:left="{box.x + box.width - 16}px" style:top="{box.y - 2}px">{at + 1}</span>{/if}
   {/each}
 </div>

@@ -14,8 +14,10 @@
     variant="link"
     class="policy-link"
     title="{trafficTexts().refusedBy} {policy}"
-    onclick={() => router.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</Button
+    onclick={() => router.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}
   >
+    {nameOf(policy)}
+  </Button>
 {:else}<span class="policy-link">{nameOf(policy)}</span>{/if}
 
 <style>

@@ -38,10 +38,10 @@
 {/snippet}
 
 <div class="caption" data-beat={id}>
-  <b class="position" class:stopped={hasStopped} aria-hidden="true"
-    >{#if halt}<Icon name={hasStopped ? 'Ban' : 'CircleDashed'} />{/if}
-    {isReady ? texts.position(index + 1, beats.length) : ''}</b
-  >
+  <b class={['position', { stopped: hasStopped }]} aria-hidden="true">
+    {#if halt}<Icon name={hasStopped ? 'Ban' : 'CircleDashed'} />{/if}
+    {isReady ? texts.position(index + 1, beats.length) : ''}
+  </b>
   <div class="words">
     <div data-sentence {@attach announceText}>
       {#if isReady}<span class="visually-hidden">{texts.position(index + 1, beats.length)}:</span>{/if}
@@ -51,12 +51,13 @@
     {#each beats as beat, at (at)}<div class="spacer">{@render words(beat)}</div>{/each}
   </div>
   {@render tools()}
-  <Button data-does="previous-beat" title={texts.back} aria-disabled={index === 0} onclick={() => onGo(index - 1)}
-    ><Icon name="ChevronLeft" /> <span class="wide">{texts.back}</span></Button
-  >
-  <Button data-does="next-beat" aria-disabled={isAtEnd && !next} onclick={() => (isAtEnd && next ? next.act() : onGo(index + 1))}
-    >{isAtEnd && next ? next.label : texts.next} <Icon name="ChevronRight" /></Button
-  >
+  <Button data-does="previous-beat" title={texts.back} aria-disabled={index === 0} onclick={() => onGo(index - 1)}>
+    <Icon name="ChevronLeft" /> <span class="wide">{texts.back}</span>
+  </Button>
+  <Button data-does="next-beat" aria-disabled={isAtEnd && !next} onclick={() => (isAtEnd && next ? next.act() : onGo(index + 1))}>
+    {isAtEnd && next ? next.label : texts.next}
+    <Icon name="ChevronRight" />
+  </Button>
   <Button variant="quiet" data-does="exit-replay" aria-label={texts.exit} title={texts.exit} onclick={onExit}><Icon name="X" /></Button>
 </div>
 

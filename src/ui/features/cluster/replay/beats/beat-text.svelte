@@ -10,5 +10,7 @@
 </script>
 
 {#each parts as part, at (at)}{#if at % 3 === 0}<Marked text={part} />{:else if at % 3 === 1}<KindChip
-      kind={kindOf(parts[at + 1]!) ?? 'node'}>{part}</KindChip
-    >{/if}{/each}
+      kind={kindOf(parts[at + 1]!) ?? 'node'}
+    >
+      {part}
+    </KindChip>{/if}{/each}

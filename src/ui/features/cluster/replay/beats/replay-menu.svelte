@@ -2,8 +2,7 @@
 <script lang="ts">
   import { beatTexts } from '#texts/en/beats.ts';
   import { mapTexts } from '#texts/en/map.ts';
-  import { inActiveLanguage } from '#texts/languages.ts';
-  import { PANEL_TITLES } from '#texts/panel-titles.ts';
+  import { panelTitles } from '#texts/en/panel-titles.ts';
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';
   import Menu from '../../../../components/menu.svelte';
@@ -32,7 +31,7 @@
   );
   const items = $derived([
     { title: texts.hops, onChoose: () => router.openReplay({ of: 'request', traceId }) },
-    router.reaches('requests') && { title: inActiveLanguage(PANEL_TITLES.requests), onChoose: showRequests },
+    router.reaches('requests') && { title: panelTitles().requests, onChoose: showRequests },
     { title: mapTexts().scenes.access, onChoose: () => router.showScene({ show: 'access' }) },
     ...ofCommands,
   ]);
@@ -44,7 +43,8 @@
 </script>
 
 <Menu label={texts.detail} {items}>
-  {#snippet trigger(props)}<Button variant="quiet" data-does="replay-detail" title={texts.detail} {...props}
-      ><span class="wide">{texts.mainSteps}</span> <Icon name="ChevronDown" /></Button
-    >{/snippet}
+  {#snippet trigger(props)}<Button variant="quiet" data-does="replay-detail" title={texts.detail} {...props}>
+      <span class="wide">{texts.mainSteps}</span>
+      <Icon name="ChevronDown" />
+    </Button>{/snippet}
 </Menu>

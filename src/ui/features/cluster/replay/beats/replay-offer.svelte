@@ -13,11 +13,11 @@
 </script>
 
 {#if last}
-  {@const label = texts.offerOf(lineOf(last))}
-  {@const replay = () => router.openReplay({ of: 'beats', traceId: last.traceId, isFromTerminal: layout.isTerminalShown })}
-  <Button variant="quiet" data-does="replay-last" aria-label={label} title={label} onclick={replay}
-    ><span class="offer"><Icon name="Play" /> <span class="word">{texts.offer}</span></span></Button
-  >
+  {const label = $derived(texts.offerOf(lineOf(last)))}
+  {const replay = $derived(() => router.openReplay({ of: 'beats', traceId: last.traceId, isFromTerminal: layout.isTerminalShown }))}
+  <Button variant="quiet" data-does="replay-last" aria-label={label} title={label} onclick={replay}>
+    <span class="offer"><Icon name="Play" /> <span class="word">{texts.offer}</span></span>
+  </Button>
 {/if}
 
 <style>

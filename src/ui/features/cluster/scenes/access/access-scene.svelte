@@ -134,7 +134,7 @@
     />
   {/snippet}
   {#if explained}
-    {@const [namespace, name = ''] = explained.split('/')}
+    {const [namespace, name = ''] = $derived(explained.split('/'))}
     <WhyLine subject={namespace ? { kind: 'RoleBinding', name, namespace } : { kind: 'ClusterRoleBinding', name }} />
   {/if}
   {#if view === 'permissions'}

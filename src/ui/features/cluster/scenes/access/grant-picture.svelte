@@ -20,10 +20,10 @@
 </script>
 
 {#snippet roleFacts(each: Role)}
-  {@const all = each.rules ?? []}
+  {const all = $derived(each.rules ?? [])}
   <p><span class="soft">{kindOf(each, 'Role')}</span> <b>{each.metadata.name}</b></p>
   {#each all.slice(0, SHOWN.rules) as { verbs, resources: names, nonResourceURLs, apiGroups, resourceNames }, at (at)}
-    {@const groups = apiGroups?.some(Boolean) ? apiGroups.map((group) => group || '""') : []}
+    {const groups = $derived(apiGroups?.some(Boolean) ? apiGroups.map((group) => group || '""') : [])}
     <p>
       {[verbs, names ?? nonResourceURLs, groups, resourceNames]
         .flatMap((list) => (list?.length ? shortList(list, SHOWN.values) : []))
@@ -46,13 +46,13 @@
       {:else}{texts.noSubject}{/each}
       {#if subjects.length > SHOWN.subjects}<p class="soft">{more(subjects.length - SHOWN.subjects)}</p>{/if}
     </div>
-    <p class="arrow upward soft" class:unused={!binding}>{texts.grantsTo}</p>
+    <p class={['arrow upward soft', { unused: !binding }]}>{texts.grantsTo}</p>
     <div class="tile {binding ? 'plain' : 'absent'}">
       <p>
         {#if binding}<span class="soft">{kindOf(binding, 'RoleBinding')}</span> <b>{binding.metadata.name}</b>{:else}{texts.noBinding}{/if}
       </p>
     </div>
-    <p class="arrow soft" class:unused={!binding} class:stopped={isDangling}>
+    <p class={['arrow soft', { unused: !binding, stopped: isDangling }]}>
       {isDangling && binding?.roleRef.kind === 'Role' ? texts.looksHere : texts.refersTo}
     </p>
     <div class="tile {role ? 'plain' : 'absent'}">
@@ -62,7 +62,7 @@
         {#if hasVerdict}<Outcome isGood={false} text={access.notFound(binding.roleRef.kind === 'Role' ? namespace : '')} />{/if}
       {:else}{texts.noRole}{/if}
     </div>
-    <p class="arrow soft" class:unused={!binding || !role}>{binding && role ? texts.allows : texts.wouldAllow}</p>
+    <p class={['arrow soft', { unused: !binding || !role }]}>{binding && role ? texts.allows : texts.wouldAllow}</p>
     <div class="tile {resources.length > 0 ? 'plain' : 'absent'}">
       {#if resources.length > 0}<b>{shortList(resources, SHOWN.values)}</b>{:else}{texts.noResources}{/if}
       {#if pods.length > 0}

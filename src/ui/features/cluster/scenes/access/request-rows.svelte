@@ -35,16 +35,18 @@
               class="truncated"
               title={call.label}
               aria-pressed={request.span === shown.span}
-              onclick={() => onChoose(call)}><code>{call.label}</code></button
+              onclick={() => onChoose(call)}
             >
+              <code>{call.label}</code>
+            </button>
           </td>
           {#each request.stages as { state, result }, at (at)}
-            <td class:faulty={state === 'faulty'} data-label={names[at]}>
+            <td class={{ faulty: state === 'faulty' }} data-label={names[at]}>
               {#if state === 'faulty'}<Outcome isGood={false} text={String(codeOf(request.span))} />
               {:else}
-                <span class={state === 'good' ? 'passed' : 'soft'} aria-hidden="true"
-                  >{#if state === 'good'}<Icon name="Check" />{:else}–{/if}</span
-                >
+                <span class={state === 'good' ? 'passed' : 'soft'} aria-hidden="true">
+                  {#if state === 'good'}<Icon name="Check" />{:else}–{/if}
+                </span>
                 <span class="visually-hidden">{result}</span>
               {/if}
             </td>

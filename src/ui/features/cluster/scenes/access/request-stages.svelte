@@ -42,7 +42,7 @@
       {/each}
     </dl>
   {/if}
-  <p class="part way flex-wrap" class:local={!isRemote}>
+  <p class={['part way flex-wrap', { local: !isRemote }]}>
     <b title={text(span, 'user_agent.original')} data-client>{texts.sentBy(isRemote ? clientOf(span) : agentOf(span))}</b>
     <code>{requestLineOf(span)}</code>
     <span><Icon name="ArrowRight" /> <KindChip kind="kube-apiserver" wraps>{texts.server(span.machine)}</KindChip></span>

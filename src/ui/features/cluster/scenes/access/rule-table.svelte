@@ -44,25 +44,26 @@
 
 {#snippet table(rows: readonly decisions.ConsideredRule[])}
   <table>
-    <thead
-      ><tr
-        ><th class="binding">{texts.binding}</th>{#each parts as part (part)}<th class={part}>{texts.parts[part]}</th>{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        <th class="binding">{texts.binding}</th>{#each parts as part (part)}<th class={part}>{texts.parts[part]}</th>{/each}
+      </tr>
+    </thead>
     {#each rows as rule, at (at)}
-      {@const isNearest = !isAllowed && rule === shown[0]}
-      <tbody class:faulty={isNearest}>
+      {const isNearest = $derived(!isAllowed && rule === shown[0])}
+      <tbody class={{ faulty: isNearest }}>
         <tr>
           <td>{@render link(rule)}<br /><Icon name="ArrowRight" /> <b>{rule.role}</b></td>
-          {#each parts as part (part)}<td data-label={texts.parts[part]}
-              ><Outcome isGood={!rule.misses.includes(part)} text={valuesOf(rule, part)} /></td
-            >{/each}
+          {#each parts as part (part)}<td data-label={texts.parts[part]}>
+              <Outcome isGood={!rule.misses.includes(part)} text={valuesOf(rule, part)} />
+            </td>{/each}
         </tr>
-        {#if isNearest}<tr
-            ><td colspan={parts.length + 1} data-nearest
-              ><b>{texts.nearest}</b> <Marked text={rule.misses.map((part) => missText(rule, part)).join(' ')} /></td
-            ></tr
-          >{/if}
+        {#if isNearest}<tr>
+            <td colspan={parts.length + 1} data-nearest>
+              <b>{texts.nearest}</b>
+              <Marked text={rule.misses.map((part) => missText(rule, part)).join(' ')} />
+            </td>
+          </tr>{/if}
       </tbody>
     {/each}
   </table>

@@ -27,17 +27,17 @@
     <thead><tr><th scope="col">{texts.order}</th><th scope="col" class="rate">{texts.requests}</th></tr></thead>
     <tbody>
       {#each rows as row (row.name)}
-        {@const clients = activeIn(row)}
-        {@const names = clients.map(({ name }) => name)}
-        {@const first = clients[0]}
-        <tr class:hot={isHot(row)} class:lit={isLit(row)}>
+        {const clients = $derived(activeIn(row))}
+        {const names = $derived(clients.map(({ name }) => name))}
+        {const first = $derived(clients[0])}
+        <tr class={{ hot: isHot(row), lit: isLit(row) }}>
           <th
             scope="row"
             title={clients.map((client) => `${client.name}: ${activityText(client)}, ${rateText(client.requests)}`).join('\n')}
           >
             {#if !first}<div class="soft">{texts.none}</div>
             {:else if isHot(row)}
-              {@const pods = first.pods[0] && texts.pods(first.pods.length, first.pods[0].split('/')[0]!)}
+              {const pods = $derived(first.pods[0] && texts.pods(first.pods.length, first.pods[0].split('/')[0]!))}
               <div><b>{first.name}</b> {names.length > 1 ? texts.others(names.slice(1).join(', ')) : ''}</div>
               <div>{pods}</div>
               <div>{activityText(first)}</div>

@@ -29,11 +29,11 @@
   <div class="card-head"><h3><KindIcon kind="etcd" /> etcd</h3></div>
   <p class="soft">{slowest ? texts.shared : texts.none}</p>
   {#if slowest}
-    {@const isSlow = slowest.diskMs >= SLOW_DISK_MS}
-    {@const top = axisTop(Math.max(5 * HEALTHY_MS, slowest.diskMs))}
+    {const isSlow = $derived(slowest.diskMs >= SLOW_DISK_MS)}
+    {const top = $derived(axisTop(Math.max(5 * HEALTHY_MS, slowest.diskMs)))}
     <p class="box well"><b>{texts.writes}</b> <span class="value">{rateText(Math.max(...members.map(({ writes }) => writes)))}</span></p>
     <p class="down soft">{texts.waits}</p>
-    <div class="box well" class:hot={isSlow} data-disk>
+    <div class={['box well', { hot: isSlow }]} data-disk>
       <b>{texts.latency}</b> <span class="value">{timeText(slowest.diskMs)}</span>
       <i class="gauge" style:--share={slowest.diskMs / top}><i style:left="{(100 * HEALTHY_MS) / top}%"></i></i>
       <span>{texts.healthy(timeText(HEALTHY_MS))}</span>

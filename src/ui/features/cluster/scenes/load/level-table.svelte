@@ -29,8 +29,8 @@
   </thead>
   <tbody>
     {#each rows as row (row.name)}
-      {@const full = row.queues.filter((share) => share >= 1).length}
-      <tr class:hot={isHot(row)} class:lit={isLit(row)} data-level={row.name}>
+      {const full = $derived(row.queues.filter((share) => share >= 1).length)}
+      <tr class={{ hot: isHot(row), lit: isLit(row) }} data-level={row.name}>
         <th scope="row" title={row.name}><div><b>{row.name || texts.noLevel}</b></div></th>
         <td>
           {#if row.waiting > 0}
@@ -44,12 +44,12 @@
           {:else if row.type}
             <div class="seat-use">
               {#if row.seats > SEATS_MAX}<i class="gauge" style:--share={row.seatsInUse / row.seats}></i>
-              {:else}<span class="seats"
-                  >{#each { length: row.seats }, at (at)}<i class:taken={at < row.seatsInUse}></i>{/each}</span
-                >{/if}
-              <span class={row.waiting > 0 || row.seatsInUse >= Math.max(1, row.seats) ? 'amber' : 'soft'}
-                >{texts.taken(row.seatsInUse, row.seats)}</span
-              >
+              {:else}<span class="seats">
+                  {#each { length: row.seats }, at (at)}<i class={{ taken: at < row.seatsInUse }}></i>{/each}
+                </span>{/if}
+              <span class={row.waiting > 0 || row.seatsInUse >= Math.max(1, row.seats) ? 'amber' : 'soft'}>
+                {texts.taken(row.seatsInUse, row.seats)}
+              </span>
               {#if row.hasLargeRequest}<span>{texts.largeRequest}</span>{/if}
             </div>
           {/if}

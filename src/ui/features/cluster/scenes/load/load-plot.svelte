@@ -26,15 +26,15 @@
   const event = $derived(marker ? texts.marker(marker.label, timeText(marker.agoMs)) : '');
 </script>
 
-<figure class="surface" class:is-hot={isHot}>
+<figure class={['surface', { 'is-hot': isHot }]}>
   <figcaption class="truncated" {title}>{title}</figcaption>
   <div class="plot soft" role="img" aria-label="{summary} {event}" title={marker?.label}>
     <div class="axis"><span>{numberText(top)}</span><span>0</span></div>
     <div class="curve">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path class="area" d={paths.area} /><path class="stroke" d={paths.line} /></svg>
       {#if marker}
-        {@const share = marker.agoMs / PLOT_MS}
-        <span class="marker truncated" class:early={share > 0.5} style:width="{100 * Math.max(share, 1 - share)}%">{marker.label}</span>
+        {const share = $derived(marker.agoMs / PLOT_MS)}
+        <span class={['marker truncated', { early: share > 0.5 }]} style:width="{100 * Math.max(share, 1 - share)}%">{marker.label}</span>
       {/if}
       <b style:bottom="{(100 * (now ?? 0)) / top}%">{nowText}</b>
     </div>

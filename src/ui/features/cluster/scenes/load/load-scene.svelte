@@ -86,9 +86,9 @@
         <div class="card-head">
           <h3><KindIcon kind="kube-apiserver" /> {texts.server.title}</h3>
           {#if now.servers.length > 0}
-            <span class={isStarved ? 'amber' : 'soft'}
-              >{texts.server[isStarved ? 'starved' : 'cpu'](numberText(sumOf(now.servers, 'cores')))}</span
-            >
+            <span class={isStarved ? 'amber' : 'soft'}>
+              {texts.server[isStarved ? 'starved' : 'cpu'](numberText(sumOf(now.servers, 'cores')))}
+            </span>
           {/if}
           {#if cluster.servers.length > 1}
             <select

@@ -86,7 +86,7 @@
   onDestroy(() => timer !== undefined && endGesture());
 </script>
 
-<div class="slider" class:on={!!shown}>
+<div class={['slider', { on: !!shown }]}>
   <label class="flex-row" for={id}><KindIcon {kind} /> {label}</label>
   <!-- A drag that ends where it began has no change event, so the pointer's events end a gesture too. -->
   <input

@@ -18,15 +18,13 @@
 </script>
 
 {#snippet agent(component: 'kubelet' | 'containerd')}
-  {@const { style } = componentDisplay(machine, component)}
-  {@const selection = { kind: 'component', machine: machine.name, component } as const}
-  {@const item = { machine: machine.name, component }}
+  {const { style } = $derived(componentDisplay(machine, component))}
+  {const selection = $derived({ kind: 'component', machine: machine.name, component } as const)}
+  {const item = $derived({ machine: machine.name, component })}
   <button
     type="button"
     tabindex="-1"
-    class="box agent flex-column"
-    class:trouble={style.tone !== 'serving' && style.tone !== 'waiting'}
-    class:hatched={style.tone === 'frozen'}
+    class={['box agent flex-column', { trouble: style.tone !== 'serving' && style.tone !== 'waiting', hatched: style.tone === 'frozen' }]}
     style:--hue={lookOf(component).hue}
     data-thing="component"
     data-machine={machine.name}
@@ -37,14 +35,14 @@
   >
     <b><KindIcon kind={component} /> {component}</b>
     {#if style.tone !== 'serving'}<span class="status"><Icon name={style.mark} /> {style.label}</span>{/if}
-    <SceneNote {item}
-      >{#if style.tone === 'serving'}<span class="caption">{texts[component]}</span>{/if}</SceneNote
-    >
+    <SceneNote {item}>
+      {#if style.tone === 'serving'}<span class="caption">{texts[component]}</span>{/if}
+    </SceneNote>
   </button>
 {/snippet}
 
 {#snippet call(name: string, meaning: string, isWorking: boolean)}
-  <div class="call" class:broken={!isWorking}><abbr title={meaning}>{name}</abbr></div>
+  <div class={['call', { broken: !isWorking }]}><abbr title={meaning}>{name}</abbr></div>
 {/snippet}
 
 <div class="chain">
@@ -52,7 +50,7 @@
   {@render call('CRI', 'Container Runtime Interface', isServing('kubelet') && isServing('containerd'))}
   {@render agent('containerd')}
   {@render call('CNI', 'Container Network Interface', isServing('containerd') && !runtime?.networkProblem)}
-  <div class="box agent flex-column" class:trouble={runtime?.networkProblem} title={runtime?.networkProblem}>
+  <div class={['box agent flex-column', { trouble: runtime?.networkProblem }]} title={runtime?.networkProblem}>
     <b>{texts.cniName}</b>
     {#if runtime?.networkProblem}<span class="status"><Icon name="X" /> {texts.notConfigured}</span>
     {:else}<span class="caption">{texts.cni}</span>{/if}

@@ -26,32 +26,35 @@
 <button
   type="button"
   tabindex="-1"
-  class="box container {container.state} flex-column"
-  class:trouble={isFailing || container.state === 'frozen'}
-  class:hatched={container.state === 'frozen'}
+  class={[
+    'box container',
+    container.state,
+    'flex-column',
+    { trouble: isFailing || container.state === 'frozen', hatched: container.state === 'frozen' },
+  ]}
   data-container={name}
   title={texts.container.hint}
   aria-pressed={isSame(router.selection, selection)}
   onclick={() => router.select(selection)}
 >
   <span class="pair">
-    <span
-      ><b>{name}</b>{#if role !== 'app'}<span class="soft">{` ${texts.container.roles[role]}`}</span>{/if}</span
-    >
-    <span class="status"
-      ><Icon name={reason?.endsWith('BackOff') ? 'RotateCw' : MARKS[container.state]} />
-      {reason ?? texts.container.states[container.state]}</span
-    >
+    <span>
+      <b>{name}</b>{#if role !== 'app'}<span class="soft">{` ${texts.container.roles[role]}`}</span>{/if}
+    </span>
+    <span class="status">
+      <Icon name={reason?.endsWith('BackOff') ? 'RotateCw' : MARKS[container.state]} />
+      {reason ?? texts.container.states[container.state]}
+    </span>
   </span>
   <span class="pair soft"><span class="mono" title={image}>{image.split('/').at(-1)}</span> <span>{facts.join(' · ')}</span></span>
   {#if probes.length > 0}<span class="probes">
       {#each probes as { kind, result, failures } (kind)}
         <span class="pair probe surface">
           <span>{texts.probes.kinds[kind]}</span>
-          <span class={result}
-            ><Icon name={PROBE_MARKS[result]} />
-            {result === 'failing' ? texts.probes.failing(failures) : texts.probes.results[result]}</span
-          >
+          <span class={result}>
+            <Icon name={PROBE_MARKS[result]} />
+            {result === 'failing' ? texts.probes.failing(failures) : texts.probes.results[result]}
+          </span>
         </span>
       {/each}
     </span>{/if}

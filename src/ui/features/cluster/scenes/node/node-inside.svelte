@@ -68,10 +68,14 @@
 </script>
 
 <SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} {diagnosis} />
-<section class="node-scene" class:low={heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
+<section class={['node-scene', { low: heightPx < LOW_PX }]} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
   <div class="node-room">
     <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the controls in it) -->
-    <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'} bind:this={frame} onkeydown={takeKey}>
+    <div
+      class={['node-card', { hatched: machine.state !== 'running' && machine.state !== 'booting' }]}
+      bind:this={frame}
+      onkeydown={takeKey}
+    >
       <NodeHead {machine} {machines} />
       <AgentChain {machine} runtime={reading?.runtime} />
       {#if pod && notice === undefined}<PodSandbox {machine} {pod} />{:else}<p class="placeholder">{notice}</p>{/if}

@@ -21,8 +21,8 @@
 <div class="choices wrapping-row" role="group" aria-label={texts.on(node)}>
   <span class="soft" aria-hidden="true"><KindIcon kind="pod" isQuiet /> {texts.title}</span>
   {#each pods as pod (pod.key)}
-    {@const tone = toneOf(pod)}
-    {@const item = pod.key === shown?.key ? undefined : { machine: node, pod: pod.name }}
+    {const tone = $derived(toneOf(pod))}
+    {const item = $derived(pod.key === shown?.key ? undefined : { machine: node, pod: pod.name })}
     <button
       type="button"
       tabindex="-1"
@@ -30,8 +30,10 @@
       data-spot={sceneLook(spotlight, item)}
       aria-current={pod.key === shown?.key}
       onclick={() => router.showScene({ show: 'node', node, pod: pod.key })}
-      ><Icon name={MARKS[tone]} /> {shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span></button
     >
+      <Icon name={MARKS[tone]} />
+      {shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span>
+    </button>
     <SceneNote {item} />
   {/each}
 </div>

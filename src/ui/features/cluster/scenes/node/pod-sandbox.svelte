@@ -23,15 +23,14 @@
   const isDown = (name: string): boolean => componentDisplay(machine, name).style.tone !== 'serving';
 </script>
 
-<div class="below" class:probed={hasProbes} class:unattended={isDown('kubelet')}>
+<div class={['below', { probed: hasProbes, unattended: isDown('kubelet') }]}>
   <div class="wires" aria-hidden="true">
     <span class="probes">{hasProbes ? texts.wires.probes : ''}</span>
-    <span class="wire creates" class:broken={isDown('containerd')}><i>{texts.wires.creates}</i></span>
-    {#if !sandbox?.isOnHostNetwork}<span class="wire assigns" class:broken={isDown('containerd')}><i>{texts.wires.assigns}</i></span>{/if}
+    <span class={['wire creates', { broken: isDown('containerd') }]}><i>{texts.wires.creates}</i></span>
+    {#if !sandbox?.isOnHostNetwork}<span class={['wire assigns', { broken: isDown('containerd') }]}><i>{texts.wires.assigns}</i></span>{/if}
   </div>
   <div
-    class="sandbox"
-    class:absent={!sandbox?.isRunning}
+    class={['sandbox', { absent: !sandbox?.isRunning }]}
     data-spot={sceneLook(spotlight, item)}
     role="group"
     aria-label="{texts.sandbox.title} {pod.name}"
@@ -47,8 +46,10 @@
           data-machine={machine.name}
           data-pod={pod.key}
           aria-pressed={isSame(router.selection, selection)}
-          onclick={() => router.select(selection)}>{pod.name}</button
+          onclick={() => router.select(selection)}
         >
+          {pod.name}
+        </button>
       {:else}<span class="mono">{pod.name}</span>{/if}
       {#if pod.isStatic}<span class="soft">{texts.sandbox.isStatic}</span>
       {:else if !pod.isInApi}<span class="soft">{texts.sandbox.notInApi}</span>{/if}

@@ -33,7 +33,7 @@
           <span class="soft">{texts.token}</span>
         {:else}
           <b>{volume.name}</b> <span class="soft">{KINDS[volume.source] ?? volume.source}</span>
-          <span class="mono soft" class:visually-hidden={volumes.length > PATHS_SHOWN_MAX}>{mountsText(volume)}</span>
+          <span class={['mono soft', { 'visually-hidden': volumes.length > PATHS_SHOWN_MAX }]}>{mountsText(volume)}</span>
         {/if}
       </li>
     {/each}

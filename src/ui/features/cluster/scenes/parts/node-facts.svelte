@@ -33,37 +33,34 @@
 </script>
 
 {#snippet requests(node: NodeObject, resource: 'cpu' | 'memory')}
-  {@const all = unrequestedOn(node, [], resource)}
-  {@const used = all - unrequestedOn(node, lab.pods.all, resource)}
-  <span class="line"
-    ><i style:--share="{(100 * used) / (all || 1)}%"></i>{texts[`${resource}Of`](
-      amountText(resource, used),
-      amountText(resource, all),
-    )}</span
-  >
+  {const all = $derived(unrequestedOn(node, [], resource))}
+  {const used = $derived(all - unrequestedOn(node, lab.pods.all, resource))}
+  <span class="line">
+    <i style:--share="{(100 * used) / (all || 1)}%"></i>{texts[`${resource}Of`](amountText(resource, used), amountText(resource, all))}
+  </span>
 {/snippet}
 
 <div class="surface" data-node-facts>
   <table>
-    <thead
-      ><tr
-        ><th class="node">{texts.node}</th><th>{texts.plugins['TaintToleration']}</th><th class="labels">{texts.labels}</th><th
-          >{texts.requested}</th
-        ></tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        <th class="node">{texts.node}</th><th>{texts.plugins['TaintToleration']}</th><th class="labels">{texts.labels}</th><th>
+          {texts.requested}
+        </th>
+      </tr>
+    </thead>
     <tbody>
       {#each rows as { node, name, taints, labels } (name)}
         <tr>
           <th scope="row"><KindIcon kind="node" isQuiet /> {name}</th>
-          <td data-label={texts.plugins['TaintToleration']}
-            >{#each taints as taint, at (at)}<code class="line">{taint}</code>{:else}<span class="soft">{texts.noTaints}</span>{/each}</td
-          >
-          <td data-label={texts.labels}
-            >{#each labels as [key, value] (key)}<code class="line">{key}={value}</code>{:else}<span class="soft"
-                >{texts.defaultLabels}</span
-              >{/each}</td
-          >
+          <td data-label={texts.plugins['TaintToleration']}>
+            {#each taints as taint, at (at)}<code class="line">{taint}</code>{:else}<span class="soft">{texts.noTaints}</span>{/each}
+          </td>
+          <td data-label={texts.labels}>
+            {#each labels as [key, value] (key)}<code class="line">{key}={value}</code>{:else}<span class="soft">
+                {texts.defaultLabels}
+              </span>{/each}
+          </td>
           <td data-label={texts.requested}>{@render requests(node, 'cpu')}{@render requests(node, 'memory')}</td>
         </tr>
       {/each}

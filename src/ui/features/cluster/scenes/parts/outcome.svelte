@@ -6,10 +6,10 @@
   const { isGood, text }: { isGood: boolean; text: string } = $props();
 </script>
 
-<span class:failed={!isGood}
-  ><i><Icon name={isGood ? 'Check' : 'X'} /></i><span class="visually-hidden">{controlPlaneSceneTexts()[isGood ? 'yes' : 'no']}</span>
-  {text}</span
->
+<span class={{ failed: !isGood }}>
+  <i><Icon name={isGood ? 'Check' : 'X'} /></i><span class="visually-hidden">{controlPlaneSceneTexts()[isGood ? 'yes' : 'no']}</span>
+  {text}
+</span>
 
 <style>
   i {

@@ -36,8 +36,8 @@
 </script>
 
 {#snippet bar({ resource, requested, wanted, allocatable }: decisions.Shortage)}
-  {@const amount = (value: number) => amountText(resource, value)}
-  {@const share = (value: number) => `${(100 * value) / Math.max(requested + wanted, allocatable)}%`}
+  {const amount = $derived((value: number) => amountText(resource, value))}
+  {const share = $derived((value: number) => `${(100 * value) / Math.max(requested + wanted, allocatable)}%`)}
   <div class="bar"><i class="used" style:width={share(requested)}></i><i class="excess" style:left={share(allocatable)}></i></div>
   <p>{texts.shortage(amount(requested), amount(wanted), amount(allocatable))}</p>
 {/snippet}
@@ -53,27 +53,27 @@
     <Outcome isGood={fitting > 0} text={texts.fitting(fitting, fitting + Object.keys(decision.rejected).length)} />
   </div>
   <table>
-    <thead
-      ><tr
-        ><th class="node">{texts.node}</th>{#each columns as plugin, at (plugin)}<th title={plugin}
-            >{at + 1}. {texts.plugins[plugin] ?? plugin}</th
-          >{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        <th class="node">{texts.node}</th>{#each columns as plugin, at (plugin)}<th title={plugin}>
+            {at + 1}. {texts.plugins[plugin] ?? plugin}
+          </th>{/each}
+      </tr>
+    </thead>
     <tbody>
       {#each rows as { nodes: [first, ...others], rejection } (first)}
-        {@const failedAt = rejection ? columns.indexOf(rejection.plugin) : Infinity}
-        {@const isPreFiltered = rejection?.reasons[0]?.includes('satisfy plugin')}
+        {const failedAt = $derived(rejection ? columns.indexOf(rejection.plugin) : Infinity)}
+        {const isPreFiltered = $derived(rejection?.reasons[0]?.includes('satisfy plugin'))}
         <tr>
-          <th scope="row"
-            ><KindIcon kind="node" isQuiet />
+          <th scope="row">
+            <KindIcon kind="node" isQuiet />
             {first}{#if others.length > 0}<details>
                 <summary>{controlPlaneSceneTexts().more(others.length)}</summary>{others.join(', ')}
-              </details>{/if}</th
-          >
+              </details>{/if}
+          </th>
           {#each columns as plugin, at (plugin)}
-            {@const facts = shortList([...new Set([first!, ...others].flatMap((name) => factsOf(plugin, name)))], FACTS_MAX)}
-            <td class:faulty={at === failedAt} data-label={texts.plugins[plugin] ?? plugin}>
+            {const facts = $derived(shortList([...new Set([first!, ...others].flatMap((name) => factsOf(plugin, name)))], FACTS_MAX))}
+            <td class={{ faulty: at === failedAt }} data-label={texts.plugins[plugin] ?? plugin}>
               {#if rejection && at === failedAt}
                 <Outcome isGood={false} text={refusals[plugin] ?? rejection.reasons.join(', ').replace(/node\(s\) (had |were )?/, '')} />
                 {#each rejection.shortages ?? [] as shortage (shortage.resource)}{@render bar(shortage)}{:else}<p>{facts}</p>{/each}

@@ -94,7 +94,7 @@
     <p class="soft">{awaitsPrediction(learning) ? texts.predictFirst : failureTexts().withheld}</p>
   {:else if !pod}{@render startingFacts()}
   {:else}
-    {@const { nodeName } = pod.spec}
+    {const { nodeName } = $derived(pod.spec)}
     {#if !nodeName}<WhyLine subject={{ kind: 'Pod', name: pod.metadata.name, namespace: pod.metadata.namespace! }} />
     {:else if !hasLeader(lab, 'kube-scheduler')}<Notice>{texts.inactive}</Notice>{/if}
     {#if decision}<FilterTable {pod} {decision} />{:else}{@render startingFacts()}{/if}
@@ -103,7 +103,7 @@
         <h3>{texts.preemption}</h3>
         <p>{victims.length > 0 ? texts.victims(victims.join(', ')) : noPreemption}</p>
       </div>{/if}
-    <div class="tile" class:good={nodeName} class:absent={!nodeName} data-binding>
+    <div class={['tile', { good: nodeName, absent: !nodeName }]} data-binding>
       <div class="spread">
         <p>
           <b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>

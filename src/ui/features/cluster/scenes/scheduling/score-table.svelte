@@ -22,32 +22,33 @@
   <summary class="part"><b>{texts.scores}</b></summary>
   {#if rows.length > 1}
     <table>
-      <thead
-        ><tr
-          >{#each [texts.node, texts.withPod, ...labels, texts.total] as label, at (at)}<th
-              class:requests={at === 1}
-              class:wide={columns[at - 2] === 'NodeResourcesFit'}>{label}</th
-            >{/each}</tr
-        ></thead
-      >
+      <thead>
+        <tr>
+          {#each [texts.node, texts.withPod, ...labels, texts.total] as label, at (at)}<th
+              class={{ requests: at === 1, wide: columns[at - 2] === 'NodeResourcesFit' }}
+            >
+              {label}
+            </th>{/each}
+        </tr>
+      </thead>
       <tbody>
         {#each rows as { name, points, other, total } (name)}
-          {@const { allocatable, scored } = decision.nodes[name]!}
-          <tr class:chosen={name === decision.node}>
+          {const { allocatable, scored } = $derived(decision.nodes[name]!)}
+          <tr class={{ chosen: name === decision.node }}>
             <th scope="row">{name}</th>
             <td data-label={texts.withPod}>
               <span class="line">{texts.cpuOf(amountText('cpu', withPod(name, 0)), amountText('cpu', allocatable[0]))}</span>
               {texts.memoryOf(amountText('memory', withPod(name, 1)), amountText('memory', allocatable[1]))}
             </td>
-            {#each [...points, other] as value, at (at)}<td data-label={labels[at]}
-                >{value}{#if columns[at] === 'NodeResourcesFit' && countsDefaults(name)}<span class="line soft"
-                    >{texts.counted(amountText('cpu', scored[0]), amountText('memory', scored[1]))}</span
-                  >{/if}</td
-              >{/each}
-            <td data-label={texts.total}
-              ><b>{total}</b>
-              {#if name === decision.node}<Outcome isGood text={texts.chosen} />{/if}</td
-            >
+            {#each [...points, other] as value, at (at)}<td data-label={labels[at]}>
+                {value}{#if columns[at] === 'NodeResourcesFit' && countsDefaults(name)}<span class="line soft">
+                    {texts.counted(amountText('cpu', scored[0]), amountText('memory', scored[1]))}
+                  </span>{/if}
+              </td>{/each}
+            <td data-label={texts.total}>
+              <b>{total}</b>
+              {#if name === decision.node}<Outcome isGood text={texts.chosen} />{/if}
+            </td>
           </tr>
         {/each}
       </tbody>

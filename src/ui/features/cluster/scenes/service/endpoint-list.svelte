@@ -12,7 +12,7 @@
   const shown = $derived(mostRelevant(found.endpoints, room, (endpoint) => endpoint.isReady && !isNew(endpoint)));
 </script>
 
-<div class="box slice" class:absent={!facts.service} role="group" aria-label={texts.slice}>
+<div class={['box slice', { absent: !facts.service }]} role="group" aria-label={texts.slice}>
   <p class="line"><b>{texts.slice}</b> <span class="soft truncated">{texts.sliceFor(nameOf(facts.key))}</span></p>
   {#each shown as endpoint (endpoint.address)}
     <p class="line">

@@ -14,16 +14,16 @@
   const isDown = $derived(readyPods === 0);
 </script>
 
-<div class="box dns" class:ready={!isDown} class:fault={isDown} data-spot={sceneLook(spotlight, ITEM)}>
+<div class={['box dns', { ready: !isDown, fault: isDown }]} data-spot={sceneLook(spotlight, ITEM)}>
   <p class="line">
     <span><b><KindIcon kind="pod" /> CoreDNS</b> <span class="soft">{texts.addOn}</span></span>
-    <span class="status" class:good={!isDown}>{texts.readyPods(readyPods)}</span>
+    <span class={['status', { good: !isDown }]}>{texts.readyPods(readyPods)}</span>
   </p>
   <p><SceneNote item={ITEM}><span class="soft">{texts.job}</span></SceneNote></p>
 </div>
-<div class="update lookup" class:broken={isDown}>
-  <i class="arrow down up" class:broken={isDown}></i>
-  <span
-    >{#if isDown}<Icon name="X" /> {texts.fails}{:else}{texts.looksUp}{/if}</span
-  >
+<div class={['update lookup', { broken: isDown }]}>
+  <i class={['arrow down up', { broken: isDown }]}></i>
+  <span>
+    {#if isDown}<Icon name="X" /> {texts.fails}{:else}{texts.looksUp}{/if}
+  </span>
 </div>

@@ -23,10 +23,14 @@
 
 <button
   type="button"
-  class="box target"
-  class:ready={status === 'ready' || status === 'noRule' || status === 'notLocal'}
-  class:fault={status === 'closed' || status === 'blocked'}
-  class:absent={status === 'deleted'}
+  class={[
+    'box target',
+    {
+      ready: status === 'ready' || status === 'noRule' || status === 'notLocal',
+      fault: status === 'closed' || status === 'blocked',
+      absent: status === 'deleted',
+    },
+  ]}
   style:grid-row={row}
   data-spot={sceneLook(spotlight, item)}
   tabindex="-1"
@@ -34,10 +38,10 @@
   disabled={!pod}
   onclick={() => pod && router.select({ kind: 'pod', key: keyOf(pod) })}
 >
-  <code class="name truncated"
-    >{#if pod && isWide}<KindIcon kind="pod" />{/if}
-    {isWide ? name : shortName}</code
-  >
+  <code class="name truncated">
+    {#if pod && isWide}<KindIcon kind="pod" />{/if}
+    {isWide ? name : shortName}
+  </code>
   {#if isWide}<span class="where soft truncated"><code>{address}</code>{elsewhere ? ` · ${elsewhere}` : ''}</span>{/if}
   <span class="status {status === 'ready' ? 'good' : status === 'notLocal' ? 'soft' : 'warning'}">{texts.statuses[status]}</span>
   {#if isWide}<SceneNote {item} />{/if}

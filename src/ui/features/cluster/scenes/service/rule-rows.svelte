@@ -39,11 +39,11 @@
   <p class="pods-title truncated">{facts.service?.spec?.selector || !facts.service ? texts.podsOf(nameOf(facts.key)) : texts.endpoints}</p>
   {#each shown as path, at (`${path.address} ${path.name} ${path.rule?.port}`)}
     {#if path.rule}
-      <p class="box line rule" class:fault={path.rule.isStale} style:grid-row={at + 2}>
+      <p class={['box line rule', { fault: path.rule.isStale }]} style:grid-row={at + 2}>
         <code>{path.address}{isWide ? `:${path.rule.port}` : ''}</code>
         {#if path.rule.isStale}<b class="status">{texts.rules.stale}</b>{/if}
       </p>
-      <i class="arrow" class:broken={isBroken(path)} style:grid-row={at + 2}></i>
+      <i class={['arrow', { broken: isBroken(path) }]} style:grid-row={at + 2}></i>
     {/if}
     <PathTarget {path} row={at + 2} node={machine.name} {isWide} />
   {:else}

@@ -44,12 +44,16 @@
 </script>
 
 <div
-  class="drawing"
-  class:wide={isWide}
-  class:low={heightPx < LOW_PX}
-  class:from-outside={isFromOutside}
-  class:with-dns={facts.readyDnsPods !== undefined}
-  class:local-pods={hasOnlyLocalPods}
+  class={[
+    'drawing',
+    {
+      wide: isWide,
+      low: heightPx < LOW_PX,
+      'from-outside': isFromOutside,
+      'with-dns': facts.readyDnsPods !== undefined,
+      'local-pods': hasOnlyLocalPods,
+    },
+  ]}
 >
   {#if isWide}
     <div class="band plane surface">
@@ -67,19 +71,16 @@
   {/if}
   {#if facts.readyDnsPods !== undefined}<NameLookup readyPods={facts.readyDnsPods} />{/if}
   <EndpointList {facts} {found} max={rowsMax} />
-  <div class="update watch" class:broken={isProxyDown}>
-    <i class="arrow down" class:broken={isProxyDown}></i>
-    <span
-      >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
-          .watches}{/if}</span
-    >
+  <div class={['update watch', { broken: isProxyDown }]}>
+    <i class={['arrow down', { broken: isProxyDown }]}></i>
+    <span>
+      {#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates.watches}{/if}
+    </span>
   </div>
   <button
     type="button"
     tabindex="-1"
-    class="box proxy"
-    class:fault={isProxyDown}
-    class:hatched={isProxyDown}
+    class={['box proxy', { fault: isProxyDown, hatched: isProxyDown }]}
     data-spot={sceneLook(spotlight, proxyItem)}
     onclick={() => router.select({ kind: 'component', machine: machine.name, component: 'kube-proxy' })}
   >
@@ -87,11 +88,11 @@
     <span class="status"><Icon name={proxy.mark} /> {proxy.label}</span>
   </button>
   {#if isWide}<p class="beside-proxy"><SceneNote item={proxyItem} /></p>{/if}
-  <div class="update write" class:broken={isProxyDown || isBehind}>
-    <i class="arrow down" class:broken={isProxyDown || isBehind}></i>
-    <span
-      >{#if isProxyDown || isBehind}<Icon name="X" /> {texts.updates.notWritten}{:else}{texts.updates.writes}{/if}</span
-    >
+  <div class={['update write', { broken: isProxyDown || isBehind }]}>
+    <i class={['arrow down', { broken: isProxyDown || isBehind }]}></i>
+    <span>
+      {#if isProxyDown || isBehind}<Icon name="X" /> {texts.updates.notWritten}{:else}{texts.updates.writes}{/if}
+    </span>
   </div>
   <ServiceEntry {facts} {found} {machine} {isWide} />
   <RuleRows {facts} {found} {machine} {isWide} max={rowsMax} />

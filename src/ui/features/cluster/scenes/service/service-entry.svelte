@@ -34,20 +34,20 @@
     <p class="over soft">
       {#if isFromOutside}{texts.client.outside}{:else}<KindIcon kind="pod" isQuiet /> {texts.client.pod}{/if}
     </p>
-    <div class="box" class:ready={client} data-spot={sceneLook(spotlight, item)}>
+    <div class={['box', { ready: client }]} data-spot={sceneLook(spotlight, item)}>
       <b class="truncated">{client?.metadata.name ?? texts.client.any}</b>
       {#if client && isWide}<code class="soft">{client.status?.podIP}</code>{/if}
     </div>
     {#if isWide}<p class="under"><SceneNote {item} /></p>{/if}
   </div>
-  <i class="arrow" class:broken={!service}></i>
+  <i class={['arrow', { broken: !service }]}></i>
   <div class="column address">
     {#if address}<p class="over soft">{texts.kinds[kind].name}</p>{/if}
-    <div class="box pill" class:absent={!service}>
+    <div class={['box pill', { absent: !service }]}>
       <b class="truncated" title={facts.key}><KindIcon kind="service" /> {texts.service(nameOf(facts.key))}</b>
       {#if address}<code class="truncated" title={address}>{address}</code>{:else}<span class="soft">{texts.kinds[kind].name}</span>{/if}
     </div>
     <p class="under soft">{texts.kinds[kind].note}{isPending ? ` ${texts.pendingBalancer}` : ''}</p>
   </div>
-  <i class="arrow to-rules" class:down={!isWide} class:broken={!isServed} class:unused={!entry}></i>
+  <i class={['arrow to-rules', { down: !isWide, broken: !isServed, unused: !entry }]}></i>
 </div>

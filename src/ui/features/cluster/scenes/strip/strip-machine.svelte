@@ -87,11 +87,7 @@
 </script>
 
 <div
-  class="machine"
-  class:line={isLine}
-  class:strip-card={!isLine}
-  class:hatched={machine.state !== 'running'}
-  class:wide={parts.length > 0}
+  class={['machine', { line: isLine, 'strip-card': !isLine, hatched: machine.state !== 'running', wide: parts.length > 0 }]}
   data-spot={isLit(spot) ? spot?.look : undefined}
   data-thing="machine"
   data-machine={name}
@@ -103,9 +99,12 @@
       <span class="soft">{texts.cpuLeft(amountText('cpu', unrequestedOn(node, lab.drawn.pods.all, 'cpu')))}</span>
     {/if}
   </div>
-  {#if notes.includes('tag')}<p class="tag" class:bad={tag.tone === 'fault'} title={tag.label}><Icon name={tag.mark} /> {tag.label}</p>{/if}
+  {#if notes.includes('tag')}<p class={['tag', { bad: tag.tone === 'fault' }]} title={tag.label}>
+      <Icon name={tag.mark} />
+      {tag.label}
+    </p>{/if}
   {#if parts.length > 0}
-    <div class="parts" class:many={parts.length > PART_ROWS_MAX}>
+    <div class={['parts', { many: parts.length > PART_ROWS_MAX }]}>
       {#each parts as item (item.component)}<StripPart
           {machine}
           {item}

@@ -27,10 +27,11 @@
 
 <button
   type="button"
-  class="part-tile {style.tone}"
-  class:hatched={!isServing && style.tone !== 'waiting'}
-  class:displaced={display.isDisplaced}
-  class:stacked={item.isMachine}
+  class={[
+    'part-tile',
+    style.tone,
+    { hatched: !isServing && style.tone !== 'waiting', displaced: display.isDisplaced, stacked: item.isMachine },
+  ]}
   style:--hue={display.hue}
   data-spot={spot?.look}
   data-thing={item.isMachine ? 'machine' : 'component'}
@@ -43,9 +44,9 @@
   {#if !item.isMachine}<span class="visually-hidden">{mapTexts().parts.on(machine.name)}</span>{/if}
   <span class="state soft flex-row">
     <Icon name={display.acts ? 'Crown' : style.mark} />
-    <SpotNote spot={isBrief ? undefined : spot} keepsState={!isServing}
-      ><span class="truncated" class:visually-hidden={isBrief && isServing}>{label}</span></SpotNote
-    >
+    <SpotNote spot={isBrief ? undefined : spot} keepsState={!isServing}>
+      <span class={['truncated', { 'visually-hidden': isBrief && isServing }]}>{label}</span>
+    </SpotNote>
   </span>
   <SpotBadge {spot} />
 </button>

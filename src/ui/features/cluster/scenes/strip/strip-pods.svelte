@@ -27,19 +27,19 @@
 <div class="pods" bind:clientWidth={widthPx}>
   <div class="owners" style:--columns={columns}>
     {#each sorted.slice(0, rows * columns) as owner (owner.key)}
-      {@const { pods } = owner}
-      {@const isOwned = pods[0]!.metadata.ownerReferences !== undefined}
-      {@const troubled = columns === 1 && pods.find(isTroubled)}
-      {@const status = troubled && podStatusLabel(troubled)}
-      {@const label = owner.name + versionText(owner, false)}
-      {@const podPx = (widthPx / columns - label.length * LETTER_PX - (status && pods.length > 1 ? NAMED_PX : 0)) / pods.length}
+      {const { pods } = $derived(owner)}
+      {const isOwned = $derived(pods[0]!.metadata.ownerReferences !== undefined)}
+      {const troubled = $derived(columns === 1 && pods.find(isTroubled))}
+      {const status = $derived(troubled && podStatusLabel(troubled))}
+      {const label = $derived(owner.name + versionText(owner, false))}
+      {const podPx = $derived((widthPx / columns - label.length * LETTER_PX - (status && pods.length > 1 ? NAMED_PX : 0)) / pods.length)}
       <div class="owner">
         {#if isOwned}<span title={owner.name}>{label}</span>{/if}
         {#if pods.length > 2 && podPx < SQUARE_PX}
-          {@const ready = pods.filter((pod) => podTone(pod) === 'ready').length}
-          <span class="count soft" data-spot={spotsOf(owner).find(isLit)?.look} title={isStale ? texts.lastKnown : texts.readyCount}
-            >{isStale ? '?' : ready}/{pods.length}</span
-          >
+          {const ready = $derived(pods.filter((pod) => podTone(pod) === 'ready').length)}
+          <span class="count soft" data-spot={spotsOf(owner).find(isLit)?.look} title={isStale ? texts.lastKnown : texts.readyCount}>
+            {isStale ? '?' : ready}/{pods.length}
+          </span>
         {:else}{#each pods as pod (keyOf(pod))}<PodChip
               {pod}
               isSquare={isOwned && (podPx < NAMED_PX || !spotlight.shows('suffixes'))}

@@ -44,9 +44,9 @@
   <summary>{texts.attached}</summary>
   <ul class="plain-list flex-wrap" data-attached>
     {#each attachments.toSorted((a, b) => Number(!problemOf(a)) - Number(!problemOf(b))).slice(0, SHOWN_MAX) as attachment, at (at)}
-      {@const { kind, name, path } = attachment}
-      {@const [claim, problem] = [claimOf(attachment), problemOf(attachment)]}
-      <li class="tile" class:faulty={problem}>
+      {const { kind, name, path } = $derived(attachment)}
+      {const [claim, problem] = $derived([claimOf(attachment), problemOf(attachment)])}
+      <li class={['tile', { faulty: problem }]}>
         <h3>
           {#if path}<KindIcon kind="volume" />{/if}
           {kind} <code>{name}</code>
@@ -54,9 +54,11 @@
         <span class="soft">{path ?? texts.environment}</span>
         {#if claim || problem}
           <Outcome isGood={!problem} text={problem ?? claim!.status.phase} />
-          {#if claim?.spec.volumeName}<span
-              ><Icon name="ArrowRight" /> {texts.volume} <code>{claim.spec.volumeName}</code> {claim.status.capacity?.storage}</span
-            >{/if}
+          {#if claim?.spec.volumeName}<span>
+              <Icon name="ArrowRight" />
+              {texts.volume} <code>{claim.spec.volumeName}</code>
+              {claim.status.capacity?.storage}
+            </span>{/if}
         {/if}
       </li>
     {/each}

@@ -50,15 +50,16 @@
 </script>
 
 {#snippet arrow(about: string, child: KubeObject | undefined)}
-  {@const event = own.findLast(({ type, message }) => type === 'Warning' || message?.includes(about))}
-  {@const isStopped = !isRunning && !owner.custom}
-  <p class="arrow" class:stopped={isStopped}>
+  {const event = $derived(own.findLast(({ type, message }) => type === 'Warning' || message?.includes(about)))}
+  {const isStopped = $derived(!isRunning && !owner.custom)}
+  <p class={['arrow', { stopped: isStopped }]}>
     {#if owner.custom}<b>{texts.operator}</b>{:else}<KindChip kind="kube-controller-manager">{texts.controller(owner.kind)}</KindChip>{/if}
     {#if owner.custom && child}
-      {@const write = lab.work.writers.get(child.metadata.uid ?? '')}
-      {@const manager = ownerReferenceManagerOf(child)}
-      <span data-operator>{write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}</span
-      >
+      {const write = $derived(lab.work.writers.get(child.metadata.uid ?? ''))}
+      {const manager = $derived(ownerReferenceManagerOf(child))}
+      <span data-operator>
+        {write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}
+      </span>
     {/if}
     {#if isStopped}<Outcome isGood={false} text={texts.notRunning} />
     {:else if event?.type === 'Warning'}<Outcome isGood={false} text={eventText(event)} />
@@ -75,9 +76,10 @@
       </p>
     </div>
     <p class="flex-wrap counts">
-      {#each Object.entries(counts) as [name, count] (name)}<span class:off={counts.current !== undefined && count !== counts.desired}
-          ><b>{count}</b> {texts.counts[name as keyof Counts]}</span
-        >{/each}
+      {#each Object.entries(counts) as [name, count] (name)}<span class={{ off: counts.current !== undefined && count !== counts.desired }}>
+          <b>{count}</b>
+          {texts.counts[name as keyof Counts]}
+        </span>{/each}
       {#if staleReady !== undefined}<span class="soft" data-stale>{texts.staleStatus(staleReady)}</span>{/if}
     </p>
   </div>

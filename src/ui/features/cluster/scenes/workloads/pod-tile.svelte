@@ -28,9 +28,7 @@
 
 <button
   type="button"
-  class="tile"
-  class:good={tone === 'ready'}
-  class:faulty={isFaulty}
+  class={['tile', { good: tone === 'ready', faulty: isFaulty }]}
   data-spot={spot?.look}
   onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}
 >

@@ -1,7 +1,6 @@
 <!-- The predictions and quiz questions that most students got wrong. -->
 <script lang="ts">
-  import { german } from '#texts/de/quiz-questions.ts';
-  import { english } from '#texts/en/quiz-questions.ts';
+  import { QUIZ_QUESTIONS } from '#texts/en/quiz-questions.ts';
   import { teachTexts } from '#texts/en/teach.ts';
   import { inActiveLanguage } from '#texts/languages.ts';
   import { reasonOf } from '#texts/reason-of.ts';
@@ -16,7 +15,7 @@
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
-  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }, 'quizQuestions') }));
+  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage(QUIZ_QUESTIONS, 'quizQuestions') }));
 
   /** Loads a lesson only if the ID is a known one. IDs come from students' files, so they must never be fetched as URLs. */
   async function lesson(id: string, seed: number) {

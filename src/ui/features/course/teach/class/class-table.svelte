@@ -31,8 +31,8 @@
       <tr>
         <th scope="row" title={student.files.join('\n')}>{student.name}</th>
         {#each columns as column, at (at)}
-          {@const cell = column.cellOf(student)}
-          <td class:done={cell?.isDone}>{cell?.isDone ? '✓ ' : ''}{cell?.text ?? '–'}</td>
+          {const cell = $derived(column.cellOf(student))}
+          <td class={{ done: cell?.isDone }}>{cell?.isDone ? '✓ ' : ''}{cell?.text ?? '–'}</td>
         {/each}
       </tr>
     {/each}

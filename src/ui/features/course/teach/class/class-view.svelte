@@ -48,8 +48,8 @@
 <Dialog heading={texts.title} size="full" onClose={onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
   {#await loading then [lessons, tasks]}
     <ErrorBoundary>
-      {@const columns = columnsOf(students, lessons, tasks)}
-      <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
+      {const columns = $derived(columnsOf(students, lessons, tasks))}
+      <div class={['controls drop', { over: isDragging, empty: files.length === 0 }]}>
         <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
         <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
         {#if files.length > 0}
@@ -57,8 +57,9 @@
           <Button
             variant="primary"
             onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
-            >{texts.csv}</Button
           >
+            {texts.csv}
+          </Button>
         {/if}
       </div>
       {#if refused.length > 0}
@@ -67,8 +68,8 @@
           <div class="list" tabindex="0">
             <b>{texts.refused(refused.length)}</b>
             {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
-          </div></Notice
-        >
+          </div>
+        </Notice>
       {/if}
       {#if repeated.length > 0}
         <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
@@ -78,8 +79,10 @@
           label={texts.title}
           items={TABS.filter((name) => name !== 'scenarios' || name === tab || columns.scenarios.length > 0)}
           chosen={tab}
-          onChoose={(name) => (tab = name)}>{#snippet children(name)}{texts.tabs[name]}{/snippet}</Tabs
+          onChoose={(name) => (tab = name)}
         >
+          {#snippet children(name)}{texts.tabs[name]}{/snippet}
+        </Tabs>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
         <section aria-label={texts.tabs[tab]} tabindex="0">
           {#if tab === 'questions'}<ClassQuestions {students} />

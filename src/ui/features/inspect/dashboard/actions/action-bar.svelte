@@ -76,9 +76,9 @@
 {:else}
   <div class="actions wrapping-row" role="group" aria-label={actionTexts().label} bind:this={group}>
     {#if onEdit}
-      <Button disabled={editRefusals()[0] !== undefined} title={editRefusals()[0]} onclick={(event) => onEdit(event.currentTarget)}
-        >{objectTexts().yaml.edit}</Button
-      >
+      <Button disabled={editRefusals()[0] !== undefined} title={editRefusals()[0]} onclick={(event) => onEdit(event.currentTarget)}>
+        {objectTexts().yaml.edit}
+      </Button>
     {/if}
     <!-- Keyed by index, so that the focus stays when Cordon becomes Uncordon. -->
     {#each actions as action, at (at)}
@@ -87,13 +87,15 @@
         disabled={refusals()[at] !== undefined}
         aria-disabled={task.isBusy}
         title={refusals()[at]}
-        onclick={() => begin(action)}>{action.title()}</Button
+        onclick={() => begin(action)}
       >
+        {action.title()}
+      </Button>
     {/each}
   </div>
   <Refusals refusals={[...editRefusals(), ...refusals()]} />
   {#if confirming}
-    {@const question = confirming.question?.(shown)}
+    {const question = $derived(confirming.question?.(shown))}
     {#if question?.replicas === undefined}
       {#key confirming}<Confirm
           question={question?.text}
@@ -108,10 +110,10 @@
           answer(true);
         }}
       >
-        <label
-          >{question.text}
-          <input class="control" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
-        >
+        <label>
+          {question.text}
+          <input class="control" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} />
+        </label>
         <Button variant="primary" type="submit">{confirming.title()}</Button>
         <Button onclick={closeQuestion}>{componentTexts().cancel}</Button>
       </form>

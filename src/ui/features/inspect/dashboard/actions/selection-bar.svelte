@@ -43,8 +43,10 @@
   variant="destructive"
   aria-expanded={isConfirming}
   disabled={refusals().some(Boolean)}
-  onclick={() => (isConfirming = !isConfirming)}>{actionTexts().delete}</Button
+  onclick={() => (isConfirming = !isConfirming)}
 >
+  {actionTexts().delete}
+</Button>
 <Button onclick={onDone}>{actionTexts().deselect}</Button>
 {#if isConfirming}<Confirm action={actionTexts().deleteSeveral(rows.length)} onAnswer={answer} />{/if}
 <Refusals refusals={refusals()} />

@@ -14,9 +14,9 @@
 {#if !parameters.readonly && addon.phase !== 'unknown'}
   <div class="flex-wrap">
     <!-- Use `aria-disabled` and not `disabled`, so that the button keeps the keyboard focus. -->
-    <Button variant={verb === 'apply' && 'primary'} aria-disabled={addon.task.isBusy} onclick={() => addon.task.isBusy || addon.run(verb)}
-      >{addonTexts()[verb](addon.name)}</Button
-    >
+    <Button variant={verb === 'apply' && 'primary'} aria-disabled={addon.task.isBusy} onclick={() => addon.task.isBusy || addon.run(verb)}>
+      {addonTexts()[verb](addon.name)}
+    </Button>
     <TaskResult task={addon.task} idleLine={addon.line(verb)} />
   </div>
 {/if}

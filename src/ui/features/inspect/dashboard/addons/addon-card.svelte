@@ -28,9 +28,9 @@
     <Unready {name} />
   {:else if addon.phase === 'ready' && sign.plural === 'serviceaccounts'}
     <p>
-      <Button variant="link" onclick={() => (api.user = api.user === user ? '' : user)}
-        >{addonTexts().askAs(api.user === user ? 'kubernetes-admin' : sign.name)}</Button
-      >
+      <Button variant="link" onclick={() => (api.user = api.user === user ? '' : user)}>
+        {addonTexts().askAs(api.user === user ? 'kubernetes-admin' : sign.name)}
+      </Button>
     </p>
   {/if}
   <AddonButton {addon} />

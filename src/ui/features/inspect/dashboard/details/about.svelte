@@ -39,7 +39,7 @@
   facts={[...factsOf(shown), [objectTexts().facts.age, created === undefined ? undefined : ageText(lab.nowMs - Date.parse(created))]]}
 />
 {#if selector}
-  {@const { text, filter } = selector}
+  {const { text, filter } = $derived(selector)}
   <p class="breakable">
     {objectTexts().facts.selects}
     {#if filter === undefined}{text}{:else}<Button variant="link" onclick={() => showPods(shown.namespace, filter)}>{text}</Button>{/if}
@@ -54,9 +54,9 @@
 {/each}
 {#each reaching as { name, ports } (name)}
   <p>
-    <Linked sentence={(link) => objectTexts().about.reachedBy(link, ports)}
-      ><ObjectLink plural="services" namespace={shown.namespace} {name} /></Linked
-    >
+    <Linked sentence={(link) => objectTexts().about.reachedBy(link, ports)}>
+      <ObjectLink plural="services" namespace={shown.namespace} {name} />
+    </Linked>
   </p>
 {/each}
 {#if labels.length > 0}

@@ -44,8 +44,8 @@
     </thead>
     <tbody>
       {#each initAndAppContainers(pod.spec) as container (container.name)}
-        {@const { name, image } = container}
-        {@const status = statuses.find((each) => each.name === name)}
+        {const { name, image } = $derived(container)}
+        {const status = $derived(statuses.find((each) => each.name === name))}
         <tr>
           <td>{isInit(name) ? objectTexts().containers.init(name) : name}</td>
           <td class="mono">{image}</td>
@@ -59,8 +59,9 @@
                 disabled={refusals().some(Boolean)}
                 title={refusals()[0]}
                 onclick={() => openTab(shown.name, `kubectl exec -it ${shown.name}${flagOf(shown)} -c ${name} -- sh`)}
-                >{objectTexts().containers.shell}</Button
               >
+                {objectTexts().containers.shell}
+              </Button>
             {/if}
           </td>
         </tr>

@@ -21,8 +21,9 @@
       <Button
         variant="link"
         onclick={() => (revealed = revealed.includes(key) ? revealed.filter((each) => each !== key) : [...revealed, key])}
-        >{revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}</Button
       >
+        {revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}
+      </Button>
     {/if}
     <CopyField text={isSecret ? decodeBase64Text(value) : value} />
     <pre class="well breakable">{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>

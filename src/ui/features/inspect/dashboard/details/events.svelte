@@ -49,12 +49,13 @@
         {#each hasAll ? matching : matching.slice(0, FEW) as event (event.metadata.uid ?? event.metadata.name)}
           <tr>
             <td class="soft">{objectTexts().ago(ageText(lab.nowMs - timeOf(event)))}</td>
-            <td class:bad={event.type === 'Warning'}
-              ><Icon name={event.type === 'Warning' ? 'X' : ''} /> {event.reason}<span class="visually-hidden">, {event.type}</span></td
-            >
-            <td class="breakable"
-              >{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td
-            >
+            <td class={{ bad: event.type === 'Warning' }}>
+              <Icon name={event.type === 'Warning' ? 'X' : ''} />
+              {event.reason}<span class="visually-hidden">, {event.type}</span>
+            </td>
+            <td class="breakable">
+              {event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}
+            </td>
           </tr>
         {/each}
       </tbody>

@@ -27,16 +27,16 @@
   </ul>
 {:else if rules?.length}
   <table style:overflow-wrap="anywhere" style:table-layout="fixed">
-    <thead
-      ><tr
-        >{#each fields as field (field)}<th>{field}</th>{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        {#each fields as field (field)}<th>{field}</th>{/each}
+      </tr>
+    </thead>
     <tbody>
       {#each rules as rule, at (at)}
-        <tr
-          >{#each fields as field (field)}<td>{rule[field]?.map((word) => word || '""').join(', ')}</td>{/each}</tr
-        >
+        <tr>
+          {#each fields as field (field)}<td>{rule[field]?.map((word) => word || '""').join(', ')}</td>{/each}
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -20,10 +20,10 @@
 {#each own as { metadata, status } (metadata.name)}
   <p>
     <ObjectLink plural="jobs" namespace={shown.namespace} name={metadata.name} />
-    <span class="soft"
-      >{objectTexts().ago(ageText(lab.nowMs - Date.parse(metadata.creationTimestamp ?? '')))},
-      {status?.succeeded ? objectTexts().jobs.done : status?.failed ? objectTexts().jobs.failed : objectTexts().jobs.working}</span
-    >
+    <span class="soft">
+      {objectTexts().ago(ageText(lab.nowMs - Date.parse(metadata.creationTimestamp ?? '')))},
+      {status?.succeeded ? objectTexts().jobs.done : status?.failed ? objectTexts().jobs.failed : objectTexts().jobs.working}
+    </span>
   </p>
 {:else}
   <p class="soft">{objectTexts().noneYet}</p>

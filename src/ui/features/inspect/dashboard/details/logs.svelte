@@ -78,10 +78,10 @@
   </select>
   <label><input type="checkbox" bind:checked={isPrevious} /> {objectTexts().logs.previous}</label>
   <input class="control" type="search" placeholder={objectTexts().logs.find} aria-label={objectTexts().logs.find} bind:value={query} />
-  <Button onclick={() => (isFollowing = !isFollowing)}
-    ><Icon name={isFollowing ? 'Pause' : 'Play'} />
-    {isFollowing ? objectTexts().logs.stop : objectTexts().logs.follow}</Button
-  >
+  <Button onclick={() => (isFollowing = !isFollowing)}>
+    <Icon name={isFollowing ? 'Pause' : 'Play'} />
+    {isFollowing ? objectTexts().logs.stop : objectTexts().logs.follow}
+  </Button>
 </div>
 <LogBox
   {lines}

@@ -27,9 +27,9 @@
   <td>{readyText(pod)}</td>
   <td><span class={style.tone} aria-hidden="true"><Icon name={style.mark} /></span> {statusText} <SimulatedMark {pod} /></td>
   <td>{restartsOf(pod).count}</td>
-  <td
-    >{#if spec.nodeName}<ObjectLink plural="nodes" namespace="" name={spec.nodeName} />{:else}–{/if}</td
-  >
+  <td>
+    {#if spec.nodeName}<ObjectLink plural="nodes" namespace="" name={spec.nodeName} />{:else}–{/if}
+  </td>
   <td class="mono">{status?.podIP ?? '–'}</td>
   <td>{metadata.creationTimestamp ? ageText(lab.nowMs - Date.parse(metadata.creationTimestamp)) : ''}</td>
   <td class="more">
@@ -39,8 +39,10 @@
         aria-expanded={isOpen}
         aria-label={objectTexts().pods.actions(metadata.name)}
         title={objectTexts().pods.actions(metadata.name)}
-        onclick={() => (isOpen = !isOpen)}><Icon name="Ellipsis" /></button
+        onclick={() => (isOpen = !isOpen)}
       >
+        <Icon name="Ellipsis" />
+      </button>
     {/if}
   </td>
 </tr>

@@ -43,22 +43,22 @@
         <tbody>
           {#if versions.length > 1 && names.length > 0}
             <tr class="version">
-              <th colspan="8"
-                >{image}<span class="soft"
-                  >, <Linked sentence={(name) => objectTexts().pods.version(owner === names[0], owner && name)}
-                    ><ObjectLink plural="replicasets" namespace={shown.namespace} name={owner} /></Linked
-                  ></span
-                ></th
-              >
+              <th colspan="8">
+                {image}<span class="soft">
+                  , <Linked sentence={(name) => objectTexts().pods.version(owner === names[0], owner && name)}>
+                    <ObjectLink plural="replicasets" namespace={shown.namespace} name={owner} />
+                  </Linked>
+                </span>
+              </th>
             </tr>
           {/if}
           {#each pods.slice(0, SHOWN_MAX) as pod (pod.metadata.uid ?? pod.metadata.name)}<PodRow {pod} />{/each}
           {#if pods.length > SHOWN_MAX}
             <tr>
               <td colspan="8">
-                <Button variant="link" onclick={() => router.showKind('pods', shown.namespace)}
-                  >{objectTexts().pods.more(pods.length - SHOWN_MAX)}</Button
-                >
+                <Button variant="link" onclick={() => router.showKind('pods', shown.namespace)}>
+                  {objectTexts().pods.more(pods.length - SHOWN_MAX)}
+                </Button>
               </td>
             </tr>
           {/if}

@@ -39,9 +39,9 @@
         <td>
           {#if at === 0}{isRolling ? objectTexts().revisions.rolling : objectTexts().revisions.now}
           {:else if !parameters.readonly && shown.object.spec?.paused !== true}
-            <Button variant="link" disabled={refusals().some(Boolean)} title={refusals()[0]} onclick={() => rollBack(revision)}
-              >{objectTexts().revisions.rollBack(revision.number)}</Button
-            >
+            <Button variant="link" disabled={refusals().some(Boolean)} title={refusals()[0]} onclick={() => rollBack(revision)}>
+              {objectTexts().revisions.rollBack(revision.number)}
+            </Button>
           {/if}
         </td>
       </tr>

@@ -33,7 +33,7 @@
 
 <ul class="compact-text breakable">
   {#each problems as diagnosis, at (at)}
-    {@const { cause, advice = '', subject } = diagnosis}
+    {const { cause, advice = '', subject } = $derived(diagnosis)}
     <li class="failure" data-diagnosis>
       {#if subject.kind !== kind}<KindLink kind={subject.kind} namespace={subject.namespace ?? ''} name={subject.name} />:{/if}
       <Marked text="{cause} {advice}" />

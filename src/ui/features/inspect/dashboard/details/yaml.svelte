@@ -21,11 +21,13 @@
 {#if yaml.problem}<Notice tone="error">{yaml.problem}</Notice>{/if}
 {#if yaml.text !== ''}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-  <pre class="well" tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
+  <pre class="well" tabindex="0">{#each lines as line, at (at)}{const [before, key, rest] = $derived(keyParts(line))}<div>{before}<span
+          >{key}</span
         >{rest}</div>{/each}</pre>
-  {#if shown.object.status}<label class="fine-print"
-      ><input type="checkbox" bind:checked={hasStatus} /> {dashboardTexts().yaml.withStatus}</label
-    >{/if}
+  {#if shown.object.status}<label class="fine-print">
+      <input type="checkbox" bind:checked={hasStatus} />
+      {dashboardTexts().yaml.withStatus}
+    </label>{/if}
 {/if}
 
 <style>

@@ -24,7 +24,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
 <div class="found" role="log" aria-label={logTexts().stored} aria-live="off" tabindex="0" {@attach followEnd(() => lines)}>
   {#each lines as { id, timeMs, level, text, source }, at (id)}
-    {@const message = messageOf(text, query)}
+    {const message = $derived(messageOf(text, query))}
     <div class="entry breakable">
       <span class="soft">{new Date(timeMs).toISOString().slice(11, 23)}</span>
       <span title="{source.namespace}/{source.pod} · {source.container} · {source.node}">
@@ -32,10 +32,11 @@
         {:else if lines[at - 1]?.source.uid === source.uid}<span class="soft">{source.pod}</span>
         {:else}<ObjectLink plural="pods" namespace={source.namespace} name={source.pod} />{/if}
       </span>
-      <span class="message" data-level={level}
-        >{#if level !== 'info' && !message.toLowerCase().startsWith(level.slice(0, 4))}<b>{level}</b
-          >{/if}{#each piecesOf(message, query) as piece, nth (nth)}{#if nth % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}</span
-      >
+      <span class="message" data-level={level}>
+        {#if level !== 'info' && !message.toLowerCase().startsWith(level.slice(0, 4))}<b>
+            {level}
+          </b>{/if}{#each piecesOf(message, query) as piece, nth (nth)}{#if nth % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}
+      </span>
     </div>
   {:else}<p class="soft">{logTexts().none}</p>{/each}
 </div>

@@ -1,7 +1,7 @@
 /** A search of the logging add-on's store, followed through the API server's service proxy. */
 import type { Lab } from '#lab';
+import { chunksOf } from '#lab/watch';
 import { errorMessage } from '#stdlib';
-import { chunksOf } from '../../../../state/lab/body-chunks.ts';
 import { refusalOf } from '../../../../state/lab/refusal.ts';
 
 /** The store's default limit. */

@@ -46,23 +46,23 @@
 </script>
 
 <div bind:clientWidth={widthPx}>
-  <p role="status" class:failure>
+  <p role="status" class={{ failure }}>
     {#if failure}
       {texts.unanswered(failure.error === undefined ? texts.silent : reasonOf(failure.error))}
       {#if reading}{texts.kept(clockText(reading.clock.toMs))}{/if}
     {:else if lab.clock.status.rate === 0}{texts.paused}{:else if !reading}{texts.asking}{/if}
   </p>
   {#if reading}
-    {@const { clock } = reading}
-    {@const fromMs = chosenMs === undefined ? clock.fromMs - (clock.fromMs % LOGS_MOVE_MS) : chosenMs - AROUND_MS}
-    {@const toMs = chosenMs === undefined ? undefined : chosenMs + AROUND_MS}
+    {const { clock } = $derived(reading)}
+    {const fromMs = $derived(chosenMs === undefined ? clock.fromMs - (clock.fromMs % LOGS_MOVE_MS) : chosenMs - AROUND_MS)}
+    {const toMs = $derived(chosenMs === undefined ? undefined : chosenMs + AROUND_MS)}
     <div class="beside">
       <ChartTable {monitor} {reading} {marks} onEdit={(query) => (draft = { query })} />
       <Findings {monitor} {reading} {marks} />
     </div>
     <QueryField {draft} />
     {#if result}
-      {@const cells = result.curves.map(({ labels, values }) => ({ name: seriesName(labels), values }))}
+      {const cells = $derived(result.curves.map(({ labels, values }) => ({ name: seriesName(labels), values })))}
       <ChartRow title={texts.result} {monitor} {clock} {marks} {result} {cells} />
     {/if}
     <header class="flex-wrap">

@@ -41,16 +41,16 @@
 {#snippet head()}
   <b>{title}</b>
   <span class="soft">{note}</span>
-  {#if unit !== 'leads' && result.curves.length > 0}<span class="soft"
-      >{texts.scale(scale.bottom === 0 ? '0' : figure(scale.bottom), figure(scale.top))}</span
-    >{/if}
+  {#if unit !== 'leads' && result.curves.length > 0}<span class="soft">
+      {texts.scale(scale.bottom === 0 ? '0' : figure(scale.bottom), figure(scale.top))}
+    </span>{/if}
 {/snippet}
 
 <div class="row small-text" role="group" aria-label={title}>
   {#if onChoose}
     <button type="button" class="head flex-column" aria-pressed={isChosen} onclick={onChoose}>{@render head()}</button>
   {:else}<div class="head flex-column">{@render head()}</div>{/if}
-  <div class="cells breakable" class:own={!chart} class:few={cells.length <= 3}>
+  <div class={['cells breakable', { own: !chart, few: cells.length <= 3 }]}>
     {#each cells as { name, values } (name)}
       <figure>
         <figcaption><b>{name}</b> <span class="soft">{formatValue(values)}</span></figcaption>

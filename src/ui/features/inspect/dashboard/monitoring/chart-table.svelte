@@ -44,7 +44,7 @@
 
 <div>
   {#each rows as { chart, result, cells } (chart.name)}
-    {@const { title, note } = texts.charts[chart.name]}
+    {const { title, note } = $derived(texts.charts[chart.name])}
     <ChartRow
       {title}
       {note}

@@ -19,7 +19,7 @@
   <section aria-label={texts.alerts}>
     <h3>{texts.alerts}</h3>
     {#each alerts as [key, group] (key)}
-      {@const first = group[0]!}
+      {const first = $derived(group[0]!)}
       <details>
         <summary><b class={first.state}>{first.state}</b> {first.labels.alertname} <span class="soft">({group.length})</span></summary>
         {#each group as { labels, annotations, activeAt }, at (at)}
@@ -45,9 +45,15 @@
   <section aria-label={texts.marks}>
     <h3>{texts.marks}</h3>
     {#each marks.toReversed() as { wallMs, label, isFault }, at (at)}
-      <button type="button" class:fault={isFault} aria-pressed={monitor.chosenMs === wallMs} onclick={() => (monitor.chosenMs = wallMs)}
-        ><span class="soft">{clockText(wallMs)}</span> {label}</button
+      <button
+        type="button"
+        class={{ fault: isFault }}
+        aria-pressed={monitor.chosenMs === wallMs}
+        onclick={() => (monitor.chosenMs = wallMs)}
       >
+        <span class="soft">{clockText(wallMs)}</span>
+        {label}
+      </button>
     {:else}<p class="soft">{texts.noMarks}</p>{/each}
   </section>
 </div>

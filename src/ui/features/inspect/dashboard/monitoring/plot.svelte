@@ -26,13 +26,13 @@
   viewBox="0 0 100 100"
   preserveAspectRatio="none"
   aria-hidden="true"
-  class:bar={isBar}
+  class={{ bar: isBar }}
   onpointermove={(event) => (monitor.pointedMs = timeOf(event))}
   onpointerleave={() => (monitor.pointedMs = undefined)}
   onclick={(event) => (monitor.chosenMs = timeOf(event))}
 >
   {#each marks as { wallMs, isFault }, at (at)}
-    {#if wallMs <= clock.toMs}<path class="mark" class:fault={isFault} d={upright(wallMs)} />{/if}
+    {#if wallMs <= clock.toMs}<path class={['mark', { fault: isFault }]} d={upright(wallMs)} />{/if}
   {/each}
   <path class="curve" d={path} />
   {#if monitor.cursorMs !== undefined}<path class="cursor" d={upright(monitor.cursorMs)} />{/if}

@@ -32,7 +32,7 @@
     <dl>
       {#each steps as { name, told, isDone } (name)}
         <dt>{name}</dt>
-        <dd class="soft" class:done={isDone}><Icon name={isDone ? 'Check' : 'CircleDashed'} /> {told}</dd>
+        <dd class={['soft', { done: isDone }]}><Icon name={isDone ? 'Check' : 'CircleDashed'} /> {told}</dd>
       {/each}
     </dl>
     <p class="soft">{dashboardTexts().starting.typeAlready}</p>

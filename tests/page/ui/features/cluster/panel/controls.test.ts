@@ -1,4 +1,4 @@
-/** What the panels and the time bar say, and what their controls ask of a fake lab. */
+/** What the panels and the timeline say, and what their controls ask of a fake lab. */
 // @covers src/ui/features/cluster/faults
 // @covers src/ui/features/cluster/new-cluster
 // @covers src/ui/features/cluster/time
@@ -266,7 +266,7 @@ test('New cluster passes on every customized field, and nothing after Cancel', a
   await calls().toMatchObject([['reset', spec]]);
 });
 
-test('the time bar steps by a tenth of a second, keeps its speed over a pause, stops waiting, and walks its marks', async () => {
+test('the timeline steps by a tenth of a second, keeps its speed over a pause, stops waiting, and walks its marks', async () => {
   const bar = page.getByRole('region', { name: 'Time', exact: true });
   const click = (name: string) => bar.getByRole('button', { name, exact: true }).click();
   const rate = () => expect.poll(() => page.evaluate(() => lab.time.rate));

@@ -18,12 +18,12 @@ const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 360, height: 740 };
 const chapter = (await lessonHeads()).filter(({ part }) => part === 'first-chapter');
 
-async function openChapter(id: string, viewport: typeof LAPTOP) {
+async function openChapter(id: string, viewport: typeof LAPTOP, first = 1) {
   const open = await openLab(null, { viewport });
   onTestFinished(open.close);
-  await open.open(`?lesson=${id}`);
+  await open.open(`?lesson=${id}${first > 1 ? `&step=${first}` : ''}`);
   const lesson = new LessonPage(open.page);
-  await lesson.atStep(1);
+  await lesson.atStep(first);
   return { ...open, lesson };
 }
 
@@ -106,6 +106,7 @@ test('a student plays the whole chapter on a laptop, and reaches its ending', ST
   // A finished lesson opens at its end, and starts over only when asked.
   await page.locator('[data-chapter]').getByText(chapter[1]!.title).click();
   await lesson.part('.lesson-summary').waitFor();
+  await expect.poll(() => lesson.button('next-lesson').getAttribute('title')).toBe(chapter[2]!.title);
   await lesson.button('start-over').click();
   await lesson.part('[data-step="1"][data-open=true]').waitFor();
   await page.getByRole('button', { name: 'Lab', exact: true }).click();
@@ -158,4 +159,16 @@ test('a command at the wrong moment has no caption, and is offered again', STORY
     await run.click();
     await expect.poll(() => captions.count()).toBe(2);
   });
+});
+
+test('a command that waits for an earlier one lets it go first, and an independent one is never too early', async () => {
+  const { lesson } = await openChapter('tour-components', LAPTOP, 2);
+  const run = (at: number) => lesson.commands.nth(at).locator('[data-does=run]').click();
+  await lesson.predict();
+  await run(1);
+  await expect.poll(() => lesson.part('[data-waits=ready]').innerText()).toContain('Do what comes before this command first.');
+  await lesson.type('kubectl proxy &');
+  await run(0);
+  await lesson.part('[data-marked]').getByText('the column NODE').waitFor();
+  expect(await lesson.part('[data-flaw]').count()).toBe(0);
 });

@@ -128,13 +128,17 @@ describe('Learn', () => {
       for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
       await showTab(open.page, 'terminal');
       await says('.xterm-rows').toContain('created');
-      await says('.lesson-back').toContain('Step complete');
+      // The checks have passed, but the step still offers a command.
+      await says('.lesson-back').toContain('Step 2 of');
       await showTab(open.page, 'lesson');
       expect(await seriousViolations(open.page)).toEqual([]);
       // The second command hasn't run, so the verdict waits until the learner asks for it.
       await button('Check answer').click();
       await says('[data-verdict]').toBe('Correct!');
       await hearsOnce(open.page, 'Correct!');
+      await showTab(open.page, 'terminal');
+      await says('.lesson-back').toContain('Step complete');
+      await showTab(open.page, 'lesson');
       await lesson.button('continue').click();
       await atStep(3);
       await open.page.setViewportSize(DESK);

@@ -242,13 +242,16 @@ describe('on another visit', () => {
     await hash().toBe('#learn/quiz/control-plane');
   });
 
-  test('the first chapter leads the Learn page, and its last lesson leads to the next track', async () => {
+  test('the first chapter leads the Learn page, and only its last lesson leads to the next track', async () => {
     const chapter = lessons.filter(({ part }) => part === 'first-chapter');
     await openWithProgress('', { lessons: Object.fromEntries(chapter.map(({ id }, at) => [id, lesson(1, true, at + 1)])) });
     await openLearn();
     expect(await texts('[data-chapter] li')).toEqual(chapter.map(({ title }) => `${title} Done`));
     await says('[data-track=architecture]').toContain('Not started');
     await tab.openLesson('tour-topologies');
+    await tab.page.evaluate(() => recordings.walkLesson(false));
+    await says('.lesson-summary .card').toBe('Up next · Lesson 7 of 7 · 3 min Test a cluster');
+    await tab.openLesson(chapter.at(-1)!.id);
     await tab.page.evaluate(() => recordings.walkLesson(false));
     await says('.lesson-summary .card').toBe('Up next · Architecture · Lesson 1 of 18 · 10 min Meet the components');
   });

@@ -51,7 +51,7 @@ test('shows a step’s file and the next step’s output', STORY, async () => {
     expect(await seriousViolations(tab.page)).toEqual([]);
   });
 
-  await step('has the time bar in its menu, and says that an undo ends background jobs', async () => {
+  await step('has the timeline in its menu, and says that an undo ends background jobs', async () => {
     expect(await part('.time').count()).toBe(0);
     await lesson.choose('Show the timeline and Undo');
     await lesson.type('sleep 999 & touch note');

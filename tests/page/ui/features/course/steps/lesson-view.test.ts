@@ -374,6 +374,18 @@ describe('the lesson view', () => {
     });
   });
 
+  test("a reset forgets the step's button, so nothing is left to do once the step has passed by hand", async () => {
+    await openLesson('tests/page/ui/features/course/steps', 'button-lesson.md');
+    await lesson.button('act').click();
+    await lesson.passed();
+    await textOf(lesson.part('[data-left]')).toMatch(/1 command/);
+    await lesson.choose('Reset this step');
+    await lesson.part('[data-step="1"][data-open=true]').waitFor();
+    await open.sh('kubectl create configmap made');
+    await lesson.passed();
+    expect((await lesson.part('[data-left]').allInnerTexts()).join('').trim()).toBe('');
+  });
+
   test('a lesson with variants says which case was solved, and offers the next one', async () => {
     await openLesson('tests/page/ui/features/course/steps', 'cases-lesson.md');
     async function solve(): Promise<{ text: string; place: number }> {

@@ -24,7 +24,7 @@ test('a grade names the first cause, and its link opens the scene on that object
   await checks.getByText('nothing is listening on port 8000').waitFor();
   expect(await checks.innerText()).not.toContain('protocol');
   expect(await page.locator('.lesson-foot [data-does=again]').count()).toBe(0);
-  await checks.getByRole('button', { name: 'Open Node' }).click();
+  await checks.getByRole('button', { name: 'Show containers' }).click();
   await page.locator('.scene-headline', { hasText: /bikes-.*readinessProbe/ }).waitFor();
 
   const probe = { op: 'replace', path: '/spec/template/spec/containers/0/readinessProbe/httpGet/port', value: 80 };

@@ -339,6 +339,19 @@ describe('the dashboard', () => {
       await stored().toBe('kube-root-ca.crt price');
     });
 
+    await step('reopens the unsaved text of a new object after a look at the map', async () => {
+      const editor = page.locator('.yaml-editor .cm-content');
+      await button('Create…').click();
+      await editor.press('ControlOrMeta+End');
+      await page.keyboard.type('# unfinished');
+      await open('#map');
+      await editor.waitFor({ state: 'detached' });
+      await open('#dashboard/configmaps/shop');
+      await expect.poll(() => editor.innerText()).toContain('# unfinished');
+      await button('Cancel').click();
+      expect(await page.getByRole('button', { name: /^Recovered files/ }).count()).toBe(0);
+    });
+
     await step('creates an object there, and leads back to the list', async () => {
       await button('Create…').click();
       await button('Check').click();

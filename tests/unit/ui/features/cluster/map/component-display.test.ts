@@ -40,3 +40,12 @@ test.each([
 ] as const)('whether a member counts as removed: %s', (_, state, members, role, isRemoved) => {
   expect(isRemovedMember({ ...machineWith('a', 'running', { name: 'etcd', state }), roles: [role] }, members)).toBe(isRemoved);
 });
+
+test.each([
+  ['the last to learn of its removal', ['a', 'b', 'c'], true],
+  ['part of another cluster', ['a', 'd'], false],
+  ['alone', ['a'], false],
+])('a running member that etcd does not list is %s', (_, names, isRemoved) => {
+  const membership = { id: 'a', members: names.map((name) => ({ id: name, name, peerUrls: [], isLearner: false })) };
+  expect(isRemovedMember(machineWith('a', 'running', { name: 'etcd', state: 'running', membership }), ['b', 'c'])).toBe(isRemoved);
+});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { firstMentions } from '../../../../../../src/ui/features/course/handbook/first-mentions.ts';
-import { german } from '../../../../../../src/texts/de/glossary.ts';
+import { translation as german } from '../../../../../../src/texts/de/glossary.ts';
 import { english } from '../../../../../../src/texts/en/glossary.ts';
 
 const written = (...args: Parameters<typeof firstMentions>): string[] =>

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { searchableCourse } from '#lessons';
 import { activePages, type Pages } from '../../../../../../src/ui/features/course/handbook/pages.ts';
 import { createSearch } from '../../../../../../src/ui/features/course/handbook/search.ts';
-import { german as germanGlossary } from '../../../../../../src/texts/de/glossary.ts';
-import { german as germanChapter } from '../../../../../../src/texts/de/handbook-chapter.ts';
-import { german as germanReference } from '../../../../../../src/texts/de/handbook-reference.ts';
-import { german as germanFrame } from '../../../../../../src/texts/de/handbook.ts';
+import { translation as germanGlossary } from '../../../../../../src/texts/de/glossary.ts';
+import { translation as germanChapter } from '../../../../../../src/texts/de/handbook-chapter.ts';
+import { translation as germanReference } from '../../../../../../src/texts/de/handbook-reference.ts';
+import { translation as germanFrame } from '../../../../../../src/texts/de/handbook.ts';
 import { english as glossary } from '../../../../../../src/texts/en/glossary.ts';
 import { english as frame } from '../../../../../../src/texts/en/handbook.ts';
 

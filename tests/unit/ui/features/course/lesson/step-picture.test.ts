@@ -15,9 +15,9 @@ test("doesn't widen a part that the focus picks by a value", () => {
 });
 
 test('leaves out what a step reveals until its answer is locked', () => {
-  const lesson = read(`## A${fence('scene', 'parts: [etcd, kubelet]\nreveals: kubelet\nfocus: [kubelet]')}`);
-  expect(stepPicture(lesson, 0, true)).toMatchObject({ parts: ['etcd'], pointedAt: [] });
-  expect(stepPicture(lesson, 0, false)).toMatchObject({ parts: ['etcd', 'kubelet'], pointedAt: ['kubelet'] });
+  const lesson = read(`## A${fence('scene', 'parts: [etcd, kubelet]\ndetails: [leases]\nreveals: [kubelet, leases]\nfocus: [kubelet]')}`);
+  expect(stepPicture(lesson, 0, true)).toMatchObject({ parts: ['etcd'], pointedAt: [], details: [] });
+  expect(stepPicture(lesson, 0, false)).toMatchObject({ parts: ['etcd', 'kubelet'], pointedAt: ['kubelet'], details: ['leases'] });
   expect(() => pictureOf('parts: [etcd]\nreveals: kubelet')).toThrow('"kubelet" isn\'t in the step\'s `parts`');
 });
 

@@ -3,7 +3,7 @@
 // @covers src/texts/en/quiz-questions.ts
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, resultsText } from '#lessons';
-import { german } from '../../../../../../src/texts/de/quiz-questions.ts';
+import { translation as german } from '../../../../../../src/texts/de/quiz-questions.ts';
 import { english } from '../../../../../../src/texts/en/quiz-questions.ts';
 import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
 import { FakeDevice } from '../../../../../lessons/fake-device.ts';

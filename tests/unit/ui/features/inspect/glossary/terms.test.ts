@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { readLesson } from '#lessons';
 import { markTerms } from '../../../../../../src/ui/features/inspect/glossary/term-marks.ts';
-import { german as germanGlossary } from '../../../../../../src/texts/de/glossary.ts';
+import { translation as germanGlossary } from '../../../../../../src/texts/de/glossary.ts';
 import { english as glossary } from '../../../../../../src/texts/en/glossary.ts';
 
 describe('a step', () => {

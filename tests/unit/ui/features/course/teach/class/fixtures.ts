@@ -5,7 +5,7 @@ import { readResultFiles, type Results } from '../../../../../../../src/ui/featu
 import { studentsOf } from '../../../../../../../src/ui/features/course/teach/class/students.ts';
 import { FakeDevice } from '../../../../../../lessons/fake-device.ts';
 
-/** The code of commit bad3f7c wrote this file, after two lessons were played on its simulated cluster. */
+/** Version 0.1.0 wrote this file, after two lessons were played on its simulated cluster. */
 export const OLD = readFileSync('tests/fixtures/old-results.json', 'utf8');
 export const old = JSON.parse(OLD) as Results;
 export const changed = (change: object): string => JSON.stringify({ ...old, ...change });

@@ -1,0 +1,3 @@
+id: architecture
+title: Kubernetes architecture
+repository: false

@@ -1,2 +1,0 @@
-/** The tasks in German, by path. */
-export const files = import.meta.glob<string>('./*/*.de.md', { query: '?raw', import: 'default', eager: true });

@@ -1,0 +1,42 @@
+/** The German translation of ../en/findings.ts. */
+import type { english } from '../en/findings.ts';
+
+export const translation: typeof english = {
+  nothing: 'nichts',
+  noResponse: 'keine Antwort',
+  notSet: 'nicht gesetzt',
+  otherNode: 'ein anderer Node',
+  existing: 'der Name eines vorhandenen Objekts vom Typ %',
+  forObject: ' für %',
+  cordon: ['nicht gesperrt', 'gesperrt'],
+  power: ['eingeschaltet', 'ausgeschaltet'],
+  setElsewhere: '. Der Wert steht stattdessen in %.',
+  exitCode: 'keine Ausgabe, Exit-Code %',
+  count: 'Anzahl: %',
+  or: ' oder ',
+  changedElsewhere: '. Deine Änderung ging in den Namespace %.',
+  inNamespace: ' im Namespace %',
+  fields: { running: 'laufende Member', code: 'Statuscode', namespace: 'Namespace', asUser: '--as' },
+  running: 'ein laufender Pod',
+  replaced: 'ein neues Objekt',
+  original: 'das ursprüngliche Objekt',
+  sources: {
+    requests: 'deine Anfrage „%“',
+    fetches: 'deine HTTP-Anfrage',
+    etcdctl: 'dein etcdctl-Befehl',
+  },
+  relations: {
+    '==': ['%', 'nicht %'],
+    in: ['%', 'nicht %'],
+    '<': ['weniger als %', 'mindestens %'],
+    '<=': ['höchstens %', 'mehr als %'],
+    '>': ['mehr als %', 'höchstens %'],
+    '>=': ['mindestens %', 'weniger als %'],
+    contains: ['enthält %', 'enthält % nicht'],
+    startsWith: ['%…', 'beginnt nicht mit %'],
+    endsWith: ['endet auf %', 'endet nicht auf %'],
+    matches: ['ein anderer Wert', 'ein anderer Wert'],
+    has: ['ein beliebiger Wert', 'nicht gesetzt'],
+    exists: ['%', '% existiert nicht'],
+  },
+};

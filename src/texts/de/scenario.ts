@@ -1,0 +1,32 @@
+/** The German translation of ../en/scenario.ts. */
+import type { english } from '../en/scenario.ts';
+
+export const translation: typeof english = {
+  starting: 'Warten auf das Lab …',
+  running: 'Das Szenario wird eingerichtet …',
+  ready: 'Das Szenario ist bereit.',
+  setupFailed: 'Das Setup des Szenarios ist fehlgeschlagen. Die Schritte funktionieren vielleicht nicht.',
+  incomplete: 'Das Setup braucht ein Programm oder eine URL, die es im Lab nicht gibt. Die Schritte funktionieren vielleicht nicht.',
+  unfinished: 'Ein Setup-Skript hat sein Zeitlimit erreicht. Das Szenario ist vielleicht nicht bereit.',
+  seeTerminal: 'Das Terminal zeigt den fehlgeschlagenen Befehl.',
+  startOver: 'Neu beginnen',
+  check: 'Prüfen',
+  checking: 'Wird geprüft …',
+  passed: 'Bestanden',
+  passedEarlier: 'Bereits bestanden',
+  handIn: 'Ergebnisse abgeben',
+  failed: 'Noch nicht',
+  timeout: 'Noch nicht: Die Prüfung hat ihr Zeitlimit erreicht.',
+  notChecked: 'Die Prüfung wurde nicht beendet.',
+  tryAgain: 'Versuche es noch einmal.',
+  output: 'Ausgabe anzeigen',
+  noOutput: 'Das Skript hat nichts ausgegeben.',
+  copy: 'Kopieren',
+  copied: 'Kopiert',
+  notCopied: 'Markiert. Kopiere es mit Strg+C.',
+  open: 'Im Editor öffnen',
+  edit: 'In den Editor kopieren',
+  keys: 'Tasten senden',
+  done: 'Fertig',
+  error: 'Fehlgeschlagen',
+};

@@ -1,0 +1,26 @@
+/** The texts of live.js. The build appends their translations to the script, and a course can translate them under keys such as `live.run`. */
+
+export const english = {
+  run: 'Run',
+  runAgain: 'Run again',
+  stop: 'Stop',
+  cancel: 'Cancel',
+  queued: 'Queued',
+  running: 'Running',
+  paused: 'Paused',
+  proceed: 'Continue',
+  done: 'Done',
+  failed: 'Failed',
+  failedAsExpected: 'Failed as expected',
+  stopped: 'Stopped',
+  fillIn: 'Fill in {0}',
+  openInEditor: 'Open in editor',
+  openInBrowser: "Open in the lab's browser",
+  goToLab: 'Go to the lab',
+  lab: 'Kubernetes lab',
+  loading: 'The lab is loading…',
+  notLoaded: "The lab didn't load from {0}. Check your connection, or open that URL to see why.",
+  refused: "The lab doesn't accept commands from this page: {0}",
+  retry: 'Retry',
+  close: 'Close',
+};
