@@ -5,7 +5,7 @@ import type { FailoverStory } from '../../../model/failover-story.ts';
 import type { Beat, BeatArrow } from '../../../model/trace/beats/beat.ts';
 import type { Span } from '../../../model/trace/followed-request.ts';
 import { count } from '../../../model/trace/span-fields.ts';
-import { isSent, termOf, type Election } from './election-spans.ts';
+import { committingReplies, isSent, termOf, type Election } from './election-spans.ts';
 import { receiverOf, senderOf } from './election-steps.ts';
 import type { MemberRole } from './recording.ts';
 
@@ -86,7 +86,7 @@ function failedRoundOf(election: Election, requests: readonly Span[], text: stri
   };
 }
 
-function victoryOf(election: Election, win: Span, memberCount: number): Draft[] {
+function victoryOf(election: Election, win: Span): Draft[] {
   const { events, delivered, firstWrite, heartbeats } = election;
   const texts = electionTexts();
   const actor = senderOf(win);
@@ -94,18 +94,12 @@ function victoryOf(election: Election, win: Span, memberCount: number): Draft[] 
   const own = events.filter((span) => termOf(span) === term);
   const replies = own.filter((span) => receiverOf(span) === actor && delivered.has(span.spanId));
   const granted = replies.filter((span) => isSent(span, 'voteReply') && span.attributes['raft.granted'] === true);
-  const voters = granted[0] ? count(granted[0], 'election.voters') : memberCount;
+  const voters = count(win, 'election.voters');
   const { quorum } = quorumFacts(voters);
   const deciding = granted.slice(0, quorum - 1);
   const campaigns = events.filter((span) => isSent(span, 'preVote', 'vote'));
   const wasFirst = heartbeats.length > 0 && senderOf(campaigns[0]!) === actor && campaigns.every((span) => termOf(span) === term);
   const requests = own.filter((span) => isSent(span, 'vote') && senderOf(span) === actor);
-  const index = firstWrite ? count(firstWrite, 'raft.index') : count(win, 'raft.index') + 1;
-  const stored = replies.filter(
-    (span) => isSent(span, 'appendReply') && span.attributes['raft.success'] === true && count(span, 'raft.index') >= index,
-  );
-  const storing = distinct(stored.map(senderOf));
-  const appends = own.filter((span) => isSent(span, 'append') && delivered.has(span.spanId) && storing.includes(receiverOf(span)));
   const asks: Draft = {
     id: 'asks',
     text: (wasFirst ? texts.asksFirst : texts.asks)(actor),
@@ -124,11 +118,15 @@ function victoryOf(election: Election, win: Span, memberCount: number): Draft[] 
     arrows: arrowsOf(deciding, texts.arrows.granted, election),
     notes,
   };
-  if (storing.length + 1 < quorum) return [asks, wins];
+  const storedWrite = firstWrite && committingReplies(election, firstWrite);
+  const stored = storedWrite ?? committingReplies(election, undefined);
+  if (!stored) return [asks, wins];
+  const storing = distinct(stored.map(senderOf));
+  const appends = own.filter((span) => isSent(span, 'append') && delivered.has(span.spanId) && storing.includes(receiverOf(span)));
   const writes: Draft = {
     ...led,
     id: 'writes',
-    text: (firstWrite ? texts.writes : texts.appends)(actor, quorum, voters),
+    text: (storedWrite ? texts.writes : texts.appends)(actor, quorum, voters),
     arrows: [...arrowsOf(appends, texts.arrows.append, election), ...arrowsOf(stored, texts.arrows.stored, election)],
     notes: { ...allAs(storing, texts.notes.followerStored), [actor]: texts.notes.leaderStored },
   };
@@ -143,7 +141,7 @@ export function electionBeats(election: Election, story: Pick<FailoverStory, 'lo
   const votes = events.filter((span) => isSent(span, 'vote') && (!win || termOf(span) < termOf(win)));
   const drafts = openingOf(election, story);
   if (win && votes.length > 0) drafts.push(failedRoundOf(election, votes, texts.split));
-  if (win) drafts.push(...victoryOf(election, win, members.length));
+  if (win) drafts.push(...victoryOf(election, win));
   else {
     const requests = votes.length > 0 ? votes : events.filter((span) => isSent(span, 'preVote'));
     drafts.push({ ...failedRoundOf(election, requests, texts.noWinner), halt: 'stuck' });

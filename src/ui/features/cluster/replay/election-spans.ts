@@ -1,4 +1,5 @@
 /** Finds the latest election among the spans that etcd's members recorded, and puts its messages in order. It's pure. */
+import { quorumFacts } from '#diagnoses';
 import type { Span } from '../../../model/trace/followed-request.ts';
 import { count, text } from '../../../model/trace/span-fields.ts';
 
@@ -9,15 +10,17 @@ const QUIET_TIMEOUTS = 3;
 /** How long to wait for the first write after an election, and how many election timeouts to wait for an undecided campaign. */
 const FIRST_WRITE_WAIT_MS = 4_000;
 const CAMPAIGN_TIMEOUTS = 4;
-/** How long to keep waiting after the first write. The members report separately, so the last replies can reach the page a little later. */
-const REPORT_DELAY_MS = 300;
+/** How long to keep waiting after the first write, for the members that its majority didn't need. */
+const LAST_REPLY_WAIT_MS = 300;
+/** How much longer to wait for a member's report that is known to be missing. One that loses its power first never sends it. */
+const MISSING_REPORT_WAIT_MS = 4_000;
 
 export interface Election {
   /** The last heartbeat that each follower received from the old leader. There are none after a leadership transfer. */
   readonly heartbeats: readonly Span[];
   /** The sent messages and any leader step-downs, in causal order. */
   readonly events: readonly Span[];
-  /** The span IDs of the messages that arrived. */
+  /** The span IDs of the messages that arrived. The members report separately, so a sender's span may not be in `events` yet. */
   readonly delivered: ReadonlySet<string | undefined>;
   /** The new leader's first append, or undefined if no member has won. */
   readonly win: Span | undefined;
@@ -102,9 +105,35 @@ export function latestElection(spans: readonly Span[], nowMs: number): Election 
   return isGoingOn ? open : (won ?? open);
 }
 
-/** Whether waiting any longer is unlikely to add to an election's recording. */
-export function isElectionSettled({ events, win, firstWrite }: Election, nowMs: number): boolean {
-  if (win) return nowMs >= Math.min(win.wallMs + FIRST_WRITE_WAIT_MS, (firstWrite?.wallMs ?? Infinity) + REPORT_DELAY_MS);
-  const first = events.find((span) => isSent(span, 'preVote', 'vote'))!;
-  return nowMs - first.wallMs >= CAMPAIGN_TIMEOUTS * count(first, 'election.timeout_ms');
+/**
+ * Returns the replies that told the new leader that a majority has stored the `write`, or without one, the term's first entry. Returns
+ * undefined while the record shows no majority.
+ */
+export function committingReplies({ events, delivered, win }: Election, write: Span | undefined): Span[] | undefined {
+  if (!win) return undefined;
+  const index = write ? count(write, 'raft.index') : count(win, 'raft.index') + 1;
+  const replies = events.filter((span) => isSent(span, 'appendReply') && termOf(span) === termOf(win) && delivered.has(span.spanId));
+  const stored = replies.filter((span) => span.attributes['raft.success'] === true && count(span, 'raft.index') >= index);
+  const followers = new Set(stored.map(({ machine }) => machine));
+  return followers.size + 1 >= quorumFacts(count(win, 'election.voters')).quorum ? stored : undefined;
 }
+
+/** Whether the record lacks the sending of a message that arrived, or the majority behind the new leader's latest entry. */
+function lacksReport(election: Election): boolean {
+  const { events, delivered, win, firstWrite } = election;
+  const sent = new Set(events.map(({ spanId }) => spanId));
+  if ([...delivered].some((spanId) => spanId !== undefined && !sent.has(spanId))) return true;
+  return win !== undefined && committingReplies(election, firstWrite) === undefined;
+}
+
+/** Returns the time until which an election is recorded. */
+function endOf({ events, win, firstWrite }: Election): number {
+  if (firstWrite) return firstWrite.wallMs + LAST_REPLY_WAIT_MS;
+  if (win) return win.wallMs + FIRST_WRITE_WAIT_MS;
+  const first = events.find((span) => isSent(span, 'preVote', 'vote'))!;
+  return first.wallMs + CAMPAIGN_TIMEOUTS * count(first, 'election.timeout_ms');
+}
+
+/** Whether waiting any longer is unlikely to add to an election's recording. On a busy device, a member's report can be a second late. */
+export const isElectionSettled = (election: Election, nowMs: number): boolean =>
+  nowMs >= endOf(election) + (lacksReport(election) ? MISSING_REPORT_WAIT_MS : 0);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ElectionBeat } from '../../../../../../src/ui/features/cluster/replay/election-beats.ts';
-import { beatsOf, delivered, election, heard, received, sent, silence, span, victory } from './fixtures.ts';
+import { beatsOf, delivered, election, firstWrite, heard, sent, silence, victory } from './fixtures.ts';
 
 const idsOf = (beats: readonly ElectionBeat[]): string => beats.map(({ id }) => id).join(' ');
 const arrowsOf = ({ arrows }: ElectionBeat): string[] =>
@@ -46,12 +46,10 @@ test.each([
 
 test('there is no step for a write until a majority has stored it', () => {
   expect(idsOf(beatsOf(election()))).toBe('silence asks wins');
-  const write = span('b', 'election.first_write', 1_500, { 'raft.term': 3, 'raft.index': 11 });
-  expect(idsOf(beatsOf([...silence(), ...victory(), write]))).toBe('silence asks wins');
-  const append = sent('append b>c', 3, 1_500, { 'raft.index': 10, 'raft.entries': 1 });
-  const stored = sent('appendReply c>b', 3, 1_501, { 'raft.success': true, 'raft.index': 11 }, append);
-  const beats = beatsOf([...silence(), ...victory(), write, append, received(append), stored, received(stored)]);
-  expect(beats[3]!.text).toMatch(/^\*\*b\*\* sends out the next write,/);
+  const write = firstWrite();
+  const unconfirmed = beatsOf([...silence(), ...victory(), ...write.filter(({ machine }) => machine === 'b')]);
+  expect(unconfirmed[3]!.text).toMatch(/^\*\*b\*\* sends out its first log entry,/);
+  expect(beatsOf([...silence(), ...victory(), ...write])[3]!.text).toMatch(/^\*\*b\*\* sends out the next write,/);
 });
 
 test('a split vote gets its own step, and nobody is said to be first after it', () => {

@@ -49,14 +49,21 @@ export function delivered(...message: Parameters<typeof sent>): [sent: Span, rec
 export function victory({ term = 3, atMs = 1_400, followers = ['c'] } = {}): Span[] {
   const exchange = (type: string, wallMs: number, request: Span['attributes'], reply: Span['attributes']): Span[] =>
     followers.flatMap((name) => {
-      const asked = delivered(`${type} b>${name}`, term, wallMs, request);
+      const asked = delivered(`${type} b>${name}`, term, wallMs, { ...request, 'election.voters': followers.length + 2 });
       return [...asked, ...delivered(`${type}Reply ${name}>b`, term, wallMs, reply, asked[0])];
     });
   return [
     sent('vote b>a', term, atMs),
-    ...exchange('vote', atMs, {}, { 'raft.granted': true, 'election.voters': followers.length + 2 }),
+    ...exchange('vote', atMs, {}, { 'raft.granted': true }),
     ...exchange('append', atMs + 3, { 'raft.index': 9, 'raft.entries': 1 }, { 'raft.success': true, 'raft.index': 10 }),
   ];
+}
+
+/** After a victory, `c` stores the term's first write, and `b` responds to its client. */
+export function firstWrite(atMs = 1_500): Span[] {
+  const append = delivered('append b>c', 3, atMs, { 'raft.index': 10, 'raft.entries': 1 });
+  const reply = delivered('appendReply c>b', 3, atMs, { 'raft.success': true, 'raft.index': 11 }, append[0]);
+  return [...append, ...reply, span('b', 'election.first_write', atMs, { 'raft.term': 3, 'raft.index': 11 })];
 }
 
 const story = { lost: { machine: 'a', term: 2, held: [] }, loss: 'power', lostAtMs: 1_050 } as const;
