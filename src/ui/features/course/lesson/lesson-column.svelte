@@ -61,6 +61,17 @@
     body?.querySelector<HTMLElement>('.lesson-title')?.focus();
   }
 
+  /** Escape closes the lesson's menu, or else the panel. */
+  function closeOnEscape(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    const isInDialog = event.target instanceof Element && event.target.closest('dialog') !== null;
+    if (event.key !== 'Escape' || event.defaultPrevented || isInDialog) return;
+    if (isMenuOpen) {
+      event.stopPropagation();
+      isMenuOpen = false;
+      event.currentTarget.querySelector<HTMLElement>('[data-does=menu]')?.focus();
+    } else if (router.panel) router.deselect();
+  }
+
   /** Skips "Your turn". It ignores the second click of a double click, which was aimed at the previous step's Continue button. */
   function skip({ detail }: MouseEvent): void {
     if (detail > 1) return;
@@ -90,14 +101,8 @@
 {/snippet}
 {#snippet head()}<LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />{/snippet}
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
-<section
-  class="lesson-column"
-  aria-label={texts.lesson.label}
-  data-pane
-  data-phase={now.phase}
-  onkeydown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && router.panel && router.deselect()}
->
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the buttons) -->
+<section class="lesson-column" aria-label={texts.lesson.label} data-pane data-phase={now.phase} onkeydown={closeOnEscape}>
   {#if !layout.isCompact}{@render head()}{/if}
   <div class="lesson-body" bind:this={body}>
     {#if layout.isCompact}{@render head()}{/if}

@@ -226,6 +226,18 @@ describe('the lesson view', () => {
       expect(await open.sh('kubectl get configmaps -o name')).toBe('configmap/first\nconfigmap/kube-root-ca.crt\n');
     });
 
+    await step('closes its menu with Escape, twice, and returns the focus to the button', async () => {
+      await lesson.button('menu').click();
+      await hasFocus(lesson.part('[data-menu]'));
+      await press('Escape');
+      await hasFocus(lesson.button('menu'));
+      await press('Enter');
+      await hasFocus(lesson.part('[data-menu]'));
+      await press('Escape');
+      await hasFocus(lesson.button('menu'));
+      expect(await lesson.part('[data-menu]').count()).toBe(0);
+    });
+
     await step('opens Your turn only on arrival, lets it be skipped, and keeps the scene beside the summary', async () => {
       await open.sh('kubectl create configmap second');
       await lesson.passed();
