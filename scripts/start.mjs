@@ -5,6 +5,7 @@
  */
 import { fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -14,7 +15,8 @@ import { root } from './paths.mjs';
 import { serveFolder } from '../src/command/serve/static-server.mjs';
 import { isWholeBuild, pendingPlan } from './whole-build.mjs';
 
-const OLDEST_NODE = 26;
+const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const OLDEST_NODE = Number.parseInt(engines.node.replace('>=', ''));
 const { port: portOption, ...otherOptions } = parseArgs({ options: { port: { type: 'string' } }, strict: false }).values;
 for (const name of Object.keys(otherOptions)) console.warn(`npm start has no option --${name}. Its only option is --port.`);
 const portText = String(portOption ?? process.env.PORT ?? 5173);
