@@ -9,7 +9,6 @@ import {
   componentOf,
   etcdLeader,
   etcdReach,
-  healthyBackends,
   isNode,
   isServing,
   isUp,
@@ -18,6 +17,7 @@ import {
   stateStyle,
   type EtcdReach,
 } from '#diagnoses';
+import { apiPath, holdersOf } from './api-path.ts';
 
 /** An etcd leader, and the components that hold their Lease on its machine (`kube-scheduler`, `kube-controller-manager`). */
 export interface Leadership {
@@ -128,6 +128,14 @@ function electionMessages(
   return updates;
 }
 
+/** Returns a message once the load balancer in use leaves out the lost machine, and still has another API server. */
+function balancerMessages(lost: string, machines: ClusterSnapshot['machines']): KeyedMessage[] {
+  const backends = holdersOf(apiPath(machines.values()))[0]?.backends ?? [];
+  const healthy = backends.filter(({ isHealthy }) => isHealthy).length;
+  const isLeftOut = backends.some(({ machine, isHealthy }) => machine === lost && !isHealthy);
+  return isLeftOut && healthy > 0 ? [['backends', ['backends', healthy, backends.length]]] : [];
+}
+
 /** Returns the messages about the load balancer's backends, Lease takeovers, and the lost node becoming NotReady. */
 function reactionMessages(
   { lost }: FailoverStory,
@@ -137,8 +145,7 @@ function reactionMessages(
 ): KeyedMessage[] {
   const updates: KeyedMessage[] = [];
   const isBackend = machines.get(lost.machine)?.roles.includes('control-plane') === true;
-  const { healthy, all } = healthyBackends(machines.values());
-  if (hasQuorum && isBackend && isAway && healthy > 0 && healthy < all) updates.push(['backends', ['backends', healthy, all]]);
+  if (hasQuorum && isAway) updates.push(...balancerMessages(lost.machine, machines));
   for (const name of lost.held) {
     const holder = [...machines.values()].find(
       (each) => each.name !== lost.machine && isUp(each) && componentOf(each, name)?.leader === true,

@@ -23,3 +23,17 @@ export function machine(name: string, { role = 'follower', term = 4, off = false
     components: off ? [] : components,
   };
 }
+
+/** The lab's load balancer, with what it believes about each API server. */
+export function loadBalancer(backends: Readonly<Record<string, boolean>>): MachineInfo {
+  const components = [{ name: 'load-balancer', state: 'running', facts: { backends } }];
+  return {
+    name: 'load-balancer',
+    roles: ['load-balancer'],
+    power: 'on',
+    state: 'running',
+    address: '10.0.0.10',
+    zone: 'zone-a',
+    components,
+  };
+}

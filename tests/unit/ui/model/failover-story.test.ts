@@ -9,21 +9,26 @@ import {
   type FailoverStory,
   type Leadership,
 } from '../../../../src/ui/model/failover-story.ts';
-import { machine, type Seen } from './failover-fixtures.ts';
+import { loadBalancer, machine, type Seen } from './failover-fixtures.ts';
 
 const all = ['a', 'b', 'c'];
 const textsOf = (story: FailoverStory | undefined): string[] => story?.steps.map(stepText) ?? [];
-/** One look after the other: what each tells, under `key`. */
-function watch(
-  looks: readonly (readonly [nowMs: number, seen: Readonly<Record<string, Seen>>, ready?: readonly string[], cut?: string])[],
-): FailoverStory | undefined {
+type Look = readonly [nowMs: number, seen: Readonly<Record<string, Seen>>, ready?: readonly string[], cut?: string];
+type Beliefs = (look: Look) => Readonly<Record<string, boolean>> | undefined;
+const noticesAtOnce: Beliefs = ([, seen]) => Object.fromEntries(all.map((name) => [name, !seen[name]!.off]));
+
+/** Follows one look after the other. Without `beliefs` about the API servers, there's no load balancer. */
+function watch(looks: readonly Look[], beliefs = noticesAtOnce): FailoverStory | undefined {
   let story: FailoverStory | undefined;
   let led: Leadership | undefined;
-  for (const [nowMs, seen, ready = all, cut] of looks) {
+  for (const look of looks) {
+    const [nowMs, seen, ready = all, cut] = look;
     const faults = all.flatMap((other): LabFault[] =>
       cut === undefined || other === cut ? [] : [{ kind: 'link', from: cut, to: other, fault: { down: true } }],
     );
     const machines = new Map(Object.entries(seen).map(([name, each]) => [name, machine(name, each)]));
+    const backends = beliefs(look);
+    if (backends) machines.set('load-balancer', loadBalancer(backends));
     story = followFailover(story, led, { machines, faults, readyNodes: new Set(ready), nowMs });
     led = leadershipOf(machines) ?? led;
   }
@@ -105,6 +110,19 @@ describe('the story of a lost leader', () => {
       'over',
     ]);
     expect(textsOf(story).at(-1)).toBe('a is back. c stays the leader until it fails, shuts down or transfers its leadership.');
+  });
+
+  test('tells of the load balancer only once it leaves out the lost machine, and not for another that is still coming back', () => {
+    const looks = [
+      [0, before],
+      [1_000, lost],
+      [2_000, led],
+      [12_000, led],
+    ] as const;
+    const ofBalancer = (story: FailoverStory | undefined) => story?.steps.filter(({ key }) => key === 'backends');
+    const late = watch(looks, ([nowMs]) => ({ a: nowMs < 12_000, b: nowMs > 2_000, c: true }));
+    expect(ofBalancer(late)).toEqual([{ key: 'backends', afterMs: 11_000, messages: [['backends', 2, 3]] }]);
+    expect(ofBalancer(watch(looks, () => undefined))).toEqual([]);
   });
 
   test('says that nobody can be elected without a quorum', () => {
