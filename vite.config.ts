@@ -83,6 +83,8 @@ function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: P
       include: filesOf(name),
       maxWorkers: CORES,
       ...TIMEOUTS,
+      // A cached test file would keep importing the compiled sources of its first run, whatever has changed in src since.
+      fsModuleCache: false,
       // A failure's message is all that the runner's summary shows, so it has to hold the values.
       chaiConfig: { truncateThreshold: 1_000 },
       ...test,
