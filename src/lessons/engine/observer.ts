@@ -232,10 +232,13 @@ export class Observer {
     return { ...membersOf(this.#visibleMachines), led: this.#led, served: this.#served };
   }
 
-  /** Whether etcd has a leader and every member is serving. It's also true in a lab of blank machines, which has no etcd to wait for. */
-  get isEtcdWhole(): boolean {
+  /** Whether etcd has a leader, and every member and API server is serving. It's also true in a lab of blank machines, which has none. */
+  get isControlPlaneUp(): boolean {
     const { leader, members, running } = this.#etcd();
-    return members.length === 0 ? this.#lab.spec.controlPlanes === 0 : leader !== '' && running === members.length;
+    if (members.length === 0) return this.#lab.spec.controlPlanes === 0;
+    const nodes = [...this.#visibleMachines.values()].filter(({ roles }) => roles.includes('control-plane'));
+    const areServersUp = nodes.every(({ parts }) => parts['kube-apiserver']?.state === 'running');
+    return leader !== '' && running === members.length && areServersUp;
   }
 
   mark(): ObserverMark {

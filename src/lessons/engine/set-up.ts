@@ -22,8 +22,8 @@ export async function setUpLesson(lesson: Lesson, lab: Lab, observer: Observer, 
   await lab.ready;
   followKinds(lesson, observer);
   await observer.listMachines();
-  // Wait for all etcd members to report. A resumed cluster is ready before that, and a step would mistake the gap for an outage.
-  await waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
+  // A resumed cluster is ready earlier. A step would mistake that gap for an outage, or cut off an API server that has yet to start.
+  await waits.until(() => observer.isControlPlaneUp, RESUMED_WITHIN_MS);
   await observer.begin();
   if (lesson.setup.length > 0) await atPreparingRate(lab, () => player.play(lesson.setup, 'lesson'));
   await untilListed(observer, waits);

@@ -122,8 +122,8 @@ export class TaskSession {
     const remembered = this.#pluralsIn([text, hints, why, checks, solutions, tricks]);
     await this.#observing([...remembered, ...this.#pluralsIn([setup, incident])], async (observer) => {
       const values: Values = (name) => (name === 'seed' ? this.seed : observer.value(name));
-      // Wait for all etcd members to report, which can take longer than a resumed cluster takes to become ready.
-      await this.#waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
+      // A resumed cluster is ready before all etcd members and API servers are.
+      await this.#waits.until(() => observer.isControlPlaneUp, RESUMED_WITHIN_MS);
       const kinds = await this.#withTimeout((signal) => discoverKinds(this.lab, signal));
       const watched = await watchKinds(this.lab, kinds, async (lists) => {
         await this.#waits.until(() => lists.isListed, LISTED_WITHIN_MS);
