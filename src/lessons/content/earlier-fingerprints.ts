@@ -19,9 +19,9 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'tour-lost-control-plane': [1729730655],
   // The earlier setup left all three leaders on the first node.
   'tour-replicas': [2312840626],
-  // The earlier buttons powered off a follower, and wrote no results to a file.
-  'tour-quorum': [497283331],
-  'tour-odd-numbers': [155119758],
+  // The earlier buttons powered off a follower, and wrote no results to a file. The second numbers differ only in a condition and a wait.
+  'tour-quorum': [497283331, 18808832],
+  'tour-odd-numbers': [155119758, 2888809652],
   // The earlier step had no guess.
   'tour-test': [4212246564],
   // The earlier buttons didn't undo a command that had run too early. The first numbers also had other conditions.

@@ -92,3 +92,10 @@ describe.each([
     60_000,
   );
 });
+
+test.each([
+  ['tour-quorum', 18808832],
+  ['tour-odd-numbers', 2888809652],
+])('an attempt at %s from a build between 1.0.0 and 1.1.0 continues', async (id, fingerprint) => {
+  expect(matchesFingerprint((await lessonOf(id))!, fingerprint)).toBe(true);
+});
