@@ -157,6 +157,8 @@ const WATCHED = [
   'namespaces',
   'services',
   'replicasets',
+  'statefulsets',
+  'replicationcontrollers',
   'poddisruptionbudgets',
   'persistentvolumeclaims',
   'persistentvolumes',
@@ -164,7 +166,7 @@ const WATCHED = [
 ] as const;
 
 /**
- * Resolves once everything that the scheduler always watches could be listed, or when the signal aborts. The real one fills its caches before the
+ * Resolves once everything that the scheduler may watch could be listed, or when the signal aborts. The real one fills its caches before the
  * election, so a scheduler that can't read the cluster never takes the Lease. Here a standby keeps no caches, which saves CPU time.
  */
 export async function awaitFirstLists(
