@@ -33,8 +33,8 @@
   let columns = $state.raw<readonly Column[]>([]);
   const { filter } = getDashboard();
   let isWide = $state(false);
-  const hasDraft = untrack(() => leftDraft(views, listPath(resource, namespace || 'default')) !== undefined);
-  let isMaking = $state(hasDraft && !parameters.readonly);
+  const left = untrack(() => leftDraft(views, listPath(resource, namespace || 'default')));
+  let isMaking = $state(left !== undefined && !left.isAcknowledged && !parameters.readonly);
   let widthPx = $state(0);
   let field = $state<HTMLElement>();
   let createButton = $state<HTMLElement>();

@@ -348,6 +348,13 @@ describe('the dashboard', () => {
       await editor.waitFor({ state: 'detached' });
       await open('#dashboard/configmaps/shop');
       await expect.poll(() => editor.innerText()).toContain('# unfinished');
+      await open('#map');
+      await page.getByRole('button', { name: /^Dismiss: Your unsaved text/ }).click();
+      await open('#dashboard/configmaps/shop');
+      await page.getByLabel('Select price').waitFor();
+      expect(await editor.count(), 'a dismissed draft waits for Create').toBe(0);
+      await button('Create…').click();
+      await expect.poll(() => editor.innerText()).toContain('# unfinished');
       await button('Cancel').click();
       expect(await page.getByRole('button', { name: /^Recovered files/ }).count()).toBe(0);
     });
