@@ -4,7 +4,7 @@ import { SPEC_PARAMETERS } from '#spec';
 /** The parameters that would have no effect on a figure. */
 export const UNUSED_BY_FIGURES: readonly string[] = [
   ...['lesson', 'step', 'task', 'lessons', 'tasks', 'exam', 'panels', 'dock', 'run', 'bridge'],
-  ...['cluster', 'readonly', 'paused', 'speed', 'untainted'],
+  ...['cluster', 'readonly', 'paused', 'speed', 'untainted', 'start', 'resume'],
   ...Object.keys(SPEC_PARAMETERS),
 ];
 

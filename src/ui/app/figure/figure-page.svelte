@@ -4,20 +4,26 @@
   import { reasonOf } from '#texts/reason-of.ts';
   import { receiveAnnouncements } from '../../components/announce.ts';
   import ErrorBoundary from '../../components/error-boundary.svelte';
+  import type { PageParameters } from '../../state/parameters.ts';
   import { followAppearance } from '../../state/preferences/appearance.ts';
   import type { Preferences } from '../../state/preferences/preferences.svelte.ts';
   import Figure from './figure.svelte';
   import { FigureState } from './figure-state.svelte.ts';
 
-  /** `figure` is the error if it couldn't be loaded. */
-  const { figure, preferences }: { figure: FigureState | { readonly error: unknown }; preferences: Preferences } = $props();
+  interface Props {
+    /** It's the error if the figure couldn't be loaded. */
+    figure: FigureState | { readonly error: unknown };
+    preferences: Preferences;
+    parameters: PageParameters;
+  }
+  const { figure, preferences, parameters }: Props = $props();
 
   $effect(() => followAppearance(preferences.theme, preferences.displayMode));
   $effect(() => void (document.title = figure instanceof FigureState ? figure.head.title : figureTexts().notShown));
 </script>
 
 {#if figure instanceof FigureState}
-  <ErrorBoundary><Figure {figure} /></ErrorBoundary>
+  <ErrorBoundary><Figure {figure} notices={parameters.notices} /></ErrorBoundary>
 {:else}
   <main role="alert">
     <h1>{figureTexts().notShown}</h1>

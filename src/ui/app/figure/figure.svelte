@@ -14,13 +14,14 @@
   import type { FigureState } from './figure-state.svelte.ts';
   import { markupOf, pictureText, remarksOf } from './shown-figure.ts';
 
-  const { figure }: { figure: FigureState } = $props();
+  /** `notices` are about invalid values in the URL. */
+  const { figure, notices }: { figure: FigureState; notices: readonly string[] } = $props();
   const texts = $derived(figureTexts());
   const player = $derived(beatTexts().player);
   const { stage, cluster, sentence, spots, arrows } = $derived(figure.shown);
   const { title, lang, button, parts, details } = $derived(figure.head);
   const { position, length } = $derived(figure.replay);
-  const remarks = $derived(remarksOf(figure.shown, parts));
+  const remarks = $derived([...notices, ...remarksOf(figure.shown, parts)]);
   const isBusy = $derived(stage === 'starting' || stage === 'experiment');
   /** The main button is the same element throughout, so it keeps the keyboard focus. */
   const main = $derived.by(() => {

@@ -46,7 +46,7 @@ export async function mountFigure(target: HTMLElement, name: string, parameters:
   const figure = loaded instanceof FigureState ? loaded : undefined;
   const preferences = new Preferences(parameters);
   target.replaceChildren();
-  mount(FigurePage, { target, props: { figure: loaded, preferences } });
+  mount(FigurePage, { target, props: { figure: loaded, preferences, parameters } });
   onOtherFigureStarted(() => figure?.rest());
   if (parent === window) return;
   serveFigureParent(parameters, {

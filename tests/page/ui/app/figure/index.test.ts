@@ -271,6 +271,8 @@ describe("a teacher's own figure", () => {
   test.each([
     ['stack', '', 'There is no figure “stack”. Name one of components, stacked, external, raft, or a Markdown file.'],
     ['raft', 'workers="3" panels="map"', 'Remove panels, workers.'],
+    ['raft', 'start="auto"', 'Remove start.'],
+    ['raft', 'kubernetes-version="1.20"', 'kubernetesVersion=1.20 in the URL isn’t'],
     ['faulty.md', '', 'faulty.md, line 18: a figure has only one step'],
     ['failing.md', '', 'That didn’t work: "kubectl get pod nothing" ended with 1'],
   ])('%s %s says what is wrong', async (name, more, message) => {
