@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { visitorTexts } from '#texts/en/visitors.ts';
+  import { etcdReach } from '#diagnoses';
   import Button from '../../components/button.svelte';
   import { MINUTE_MS, windowOf } from '../../model/visitors/lanes.ts';
   import { namedMarks, placeLabels, quorumLosses } from '../../model/visitors/marks.ts';
@@ -22,6 +23,7 @@
   const { view, canStop = false, hidesCause = false, name }: Props = $props();
   const texts = $derived(visitorTexts().strip);
   const record = $derived(view.visitors.record);
+  const hasLostQuorum = $derived(!etcdReach(view.machines, view.faults).hasQuorum);
   const allLossesMs = $derived(quorumLosses(view.recording.moments));
   const lossesMs = $derived(allLossesMs.filter((wallMs) => wallMs >= (record?.changes[0]?.fromMs ?? Infinity)));
   /** The room that the window's length needs in a narrow strip without Stop, where it shares a line with the marks. */
@@ -59,7 +61,7 @@
       <div class="stop">
         {#if canStop}<Button variant="link" onclick={stop}>{texts.stop}</Button>{/if}
       </div>
-      <Lanes {record} {shown} {marks} {widthPx} {hidesCause} />
+      <Lanes {record} {shown} {marks} {widthPx} {hidesCause} {hasLostQuorum} />
     </div>
   </section>
 {/if}
