@@ -85,8 +85,9 @@ export class LeaderTask {
     this.#isMeasuring = true;
     const pressedAtMs = lab.time.now;
     const [, writtenAtMs] = await Promise.all([lab.machines.powerOff(machine), awaitNextWrite(lab)]);
-    // Count from the same moment as the story, whose time for the election is shown beside this one. An older story doesn't count.
-    const lostAtMs = Math.max(pressedAtMs, this.#view.failover.story?.lostAtMs ?? 0);
+    // Count from the same moment as the story, whose time for the election is shown beside this one. Another story doesn't count.
+    const { story } = this.#view.failover;
+    const lostAtMs = Math.max(pressedAtMs, story?.lost.machine === machine ? story.lostAtMs : 0);
     this.#tookMs = shownMs(writtenAtMs - lostAtMs);
   }
 }
