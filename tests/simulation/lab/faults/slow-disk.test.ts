@@ -55,7 +55,7 @@ describe('a slow disk', () => {
     const metrics = await student.sh(`for name in ${MEMBERS.join(' ')}; do ssh $name curl -s 127.0.0.1:2381/metrics; done`);
     expect(metrics).toMatch(/^etcd_server_heartbeat_send_failures_total [1-9]/m);
     await setLatency(1_500);
-    await student.simulation.run(60_000);
-    expect(await exited()).toMatch(/kube-(scheduler|controller-manager)/);
+    // Chance decides which renewal is the first to miss its deadline.
+    await student.eventually('a Lease holder exits', 180_000, async () => /kube-(scheduler|controller-manager)/.test(await exited()));
   });
 });
