@@ -7,7 +7,7 @@ test.each(['statefulsets', 'replicationcontrollers'])("one that can't list %s do
   const student = await resumedCluster('scheduler permissions', { controlPlanes: 1, workers: 0 });
   onTestFinished(() => student.lab.close());
   const holder = () => student.sh('kubectl -n kube-system get lease kube-scheduler -o jsonpath={.spec.holderIdentity}');
-  const rename = (from, to) =>
+  const rename = (from: string, to: string) =>
     student.sh(`kubectl get clusterrole system:kube-scheduler -o yaml | sed 's/- ${from}$/- ${to}/' | kubectl replace -f -`);
   const first = await holder();
   await rename(resource, 'others');

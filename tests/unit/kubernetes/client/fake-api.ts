@@ -45,6 +45,8 @@ const SERVED: readonly (readonly [string, string, string, boolean])[] = [
   ['v1', 'persistentvolumes', 'PersistentVolume', false],
   ['storage.k8s.io/v1', 'storageclasses', 'StorageClass', false],
   ['batch/v1', 'jobs', 'Job', true],
+  ['apps/v1', 'statefulsets', 'StatefulSet', true],
+  ['v1', 'replicationcontrollers', 'ReplicationController', true],
   ['policy/v1', 'poddisruptionbudgets', 'PodDisruptionBudget', true],
 ];
 
