@@ -3,7 +3,6 @@
  * packets, but this output bypasses it and goes straight to the page.
  */
 import type { Machine } from '#host';
-import { ignoreFailure } from '#stdlib';
 import type { Workstation } from '#workstation';
 
 /** Wraps a workstation so that a command's output, its exit code and the next prompt appear only once its writes are durable. */
@@ -20,17 +19,7 @@ export function withSavedOutput(workstation: Workstation, { autosave }: Machine)
       const result = await workstation.run(id, line, settings, (fd, text) => afterWrites(() => onOutput(fd, text)));
       return afterWrites(() => Promise.resolve(result));
     },
-    openTerminal: (id, options, onOutput, onExit, onRequest) => {
-      let latest = Promise.resolve();
-      // Let a command run one write ahead of the screen, so that it has ended by the time its last line appears.
-      const write: typeof onOutput = (...output) => {
-        const previous = latest;
-        latest = afterWrites(() => onOutput(...output));
-        void ignoreFailure(latest, 'the next write gets the error');
-        return previous;
-      };
-      const exit: typeof onExit = (code) => void ignoreFailure(latest, 'the shell has ended').then(() => onExit(code));
-      return workstation.openTerminal(id, options, write, exit, onRequest);
-    },
+    openTerminal: (id, options, onOutput, onExit, onRequest) =>
+      workstation.openTerminal(id, options, (data) => afterWrites(() => onOutput(data)), onExit, onRequest),
   };
 }

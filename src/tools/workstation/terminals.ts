@@ -16,6 +16,7 @@ import {
   type ShellSession,
 } from '#shell';
 import { bytesOf, hasRawBytes } from '#stdlib';
+import { OutputBuffer } from './output-buffer.ts';
 import { Scrollback } from './scrollback.ts';
 
 /** The prefix of every terminal's checkpoint key. It's followed by the tab's number or, for a terminal that isn't a tab, by its ID. */
@@ -81,11 +82,13 @@ export function createTerminals(
       const original = copyOf === undefined || own.isResumed ? undefined : [...open.values()].find((other) => other.tab?.number === copyOf);
       if (original) await copyShellState(original.shell, shell);
       const kept = original ? { ...own, isResumed: true } : own;
+      const output = new OutputBuffer((_fd, text) => onOutput(text));
       const screen = textWriter((text) => {
         scrollback?.write(text);
-        return onOutput(hasMarks ? text : withoutPromptMarks(text));
+        return output.write(1, hasMarks ? text : withoutPromptMarks(text));
       });
-      const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
+      const requestPage: typeof onRequest = onRequest && ((request) => output.flush().then(() => onRequest(request)));
+      const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage });
       const scrollback: Scrollback | undefined = tab && new Scrollback(pty.stdio.terminal);
       if (tab) {
         for (const [otherId, other] of open) if (other.tab?.number === tab.number) close(otherId);
@@ -98,7 +101,7 @@ export function createTerminals(
       void runInteractive(shell, pty.stdio.terminal, { completer, kept, marks: hasMarks ? COMMAND_MARKS : undefined }).then((code) => {
         forget(id);
         end(code);
-        onExit(code);
+        return output.flush().then(() => onExit(code));
       });
     },
     async terminalInput(id, data, isTyped) {

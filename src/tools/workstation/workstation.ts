@@ -14,6 +14,7 @@ import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { createFetches, createRequestClients } from './requests.ts';
 import type { provideSamples, untouchedSampleFolders } from './samples.ts';
 import { createScripts } from './scripts.ts';
+import { OutputBuffer } from './output-buffer.ts';
 import { createTerminals, textWriter, type HeldShell } from './terminals.ts';
 import { serveVisits } from './visitors/serve-visits.ts';
 
@@ -116,9 +117,10 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
       }
       const { shell, end } = await sessionOf(session);
       const input = createPipe();
+      const buffer = new OutputBuffer(onOutput);
       // Drop output that arrives after the run has ended, as a background job's can, because the caller no longer listens.
       const output = limitedOutput(
-        (fd, text) => (runs.has(id) ? onOutput(fd, text) : Promise.resolve()),
+        (fd, text) => (runs.has(id) ? buffer.write(fd, text) : Promise.resolve()),
         () => aborter.abort(),
       );
       try {
@@ -138,6 +140,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
         return { exitCode };
       } finally {
         runs.delete(id);
+        await buffer.flush();
       }
     },
     interrupt(id) {

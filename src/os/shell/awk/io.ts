@@ -7,7 +7,7 @@ import { openForWriting } from '../io.ts';
 import { runProgram, type ChildOptions } from '../launch.ts';
 import { failureText } from '../messages.ts';
 import { openOperand, tryFile } from '../operand-file.ts';
-import { createPace, pacedReader, UNITS_PER_PROCESS, type Pace } from '../pace.ts';
+import { createPace, FILTER_BUSY_AFTER_TURNS, pacedReader, UNITS_PER_PROCESS, type Pace } from '../pace.ts';
 import { resolvePath } from '../paths.ts';
 import type { Programs } from '../program.ts';
 import { fromByteString, RecordReader } from '../record-reader.ts';
@@ -61,7 +61,7 @@ export class AwkIo {
     private readonly programs: Programs,
     private readonly state: AwkState,
   ) {
-    this.pace = createPace(process);
+    this.pace = createPace(process, FILTER_BUSY_AFTER_TURNS);
     this.random = process.random;
   }
 

@@ -12,7 +12,7 @@ import { JqSyntaxError, parseFilter, type Filter } from '../jq/syntax.ts';
 import { bounded, isTrue, JqError, sortedKeys, textOf } from '../jq/values.ts';
 import { failureText } from '../messages.ts';
 import { openOperand } from '../operand-file.ts';
-import { createPace, pacedReader, unitsOf } from '../pace.ts';
+import { createPace, FILTER_BUSY_AFTER_TURNS, pacedReader, unitsOf } from '../pace.ts';
 import { resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
 
@@ -235,7 +235,7 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
     return process.stderr.write(text);
   };
   const scope = { ...baseScope(builtins, options.variables, inputs, { regexps }), onDebug };
-  const pace = createPace(process);
+  const pace = createPace(process, FILTER_BUSY_AFTER_TURNS);
   /** Charges the steps since the last result or input to `pace`, and resets the step budget. */
   const chargeSteps = (units: number): Promise<void> | undefined => {
     const steps = STEPS_MAX - scope.meter.left;

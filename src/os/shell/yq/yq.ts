@@ -11,7 +11,7 @@ import { STEPS_MAX } from '../jq/evaluate.ts';
 import { JqError } from '../jq/values.ts';
 import { failureText } from '../messages.ts';
 import { UsageError } from '../options.ts';
-import { createPace, unitsOf } from '../pace.ts';
+import { createPace, FILTER_BUSY_AFTER_TURNS, unitsOf } from '../pace.ts';
 import { directoryName, resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
 import { bufferStdin, withStdinFile } from '../stdin-file.ts';
@@ -74,7 +74,7 @@ function textOf(bytes: Uint8Array, format = 'yaml'): string {
 
 /** Yields the lists of documents that the expression runs on. Without any document, it runs once on null. */
 async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }: Job): AsyncGenerator<Nodes> {
-  const pace = createPace(process);
+  const pace = createPace(process, FILTER_BUSY_AFTER_TURNS);
   const all: Node[] = [];
   let isEmpty = true;
   for (const [fileIndex, fileName] of fileNames.entries()) {
@@ -153,7 +153,7 @@ async function run(process: Process, job: Job): Promise<void> {
   const prepare = createEngine(context);
   const expression = prepare(job.source);
   const splitName = flags.text('split-exp') ? prepare(flags.text('split-exp')) : undefined;
-  const [print, pace] = [createPrinter(job, context), createPace(process)];
+  const [print, pace] = [createPrinter(job, context), createPace(process, FILTER_BUSY_AFTER_TURNS)];
   let [edited, index, hasMatch] = ['', 0, false];
   const chargeSteps = (): Promise<void> | undefined => {
     const { limit = STEPS_MAX, left } = context.meter;

@@ -52,6 +52,15 @@ describe('what never ends', () => {
     expect((await bench.alone("timeout 0.2 bash -c 'for i in $(seq 1500); do ls; done'")).code).toBe(0);
   });
 
+  it.each(['sed s/1/2/', "sed -e s/1/2/ -e s/3/4/ -e '/x/d'", 'grep . | cut -c1-3 | tr 1 2', "awk '{ n[$1]++; print $1 }'", 'jq .'])(
+    'passes 50,000 lines through %s within a lab second',
+    async (filter) => {
+      const bench = await createWorkbench();
+      const { stdout } = await bench.alone(`timeout 1 bash -c 'seq 50000 | ${filter.replaceAll("'", "'\\''")} | wc -l'`);
+      expect(stdout).toBe('50000\n');
+    },
+  );
+
   it('ends a filter of jq that finds no result', async () => {
     const bench = await createWorkbench();
     expect((await bench.alone("jq -n '[range(infinite)]'")).stderr).toContain('steps without a result');

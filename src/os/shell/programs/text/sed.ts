@@ -5,7 +5,7 @@ import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '.
 import { readText } from '../../input.ts';
 import { tryStat } from '../../io.ts';
 import { openOperand, requireFile } from '../../operand-file.ts';
-import { createPace } from '../../pace.ts';
+import { createPace, FILTER_BUSY_AFTER_TURNS } from '../../pace.ts';
 import { canonicalPath, resolvePath } from '../../paths.ts';
 import { regexpsFor } from '../../regular-expression.ts';
 import { SedRun } from '../../sed/run.ts';
@@ -82,7 +82,7 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
     throw isBusybox ? new UsageError('-i requires an argument') : new UsageError('no input files', EXIT_IO);
   if (names.length === 0) names.push('-');
   const isQuiet = options.has('n') || /^#n(\n|$)/.test(pieces[0]!.text);
-  const sed = new SedRun(commands, { isQuiet, isBusybox, separator, files, pace: createPace(process) });
+  const sed = new SedRun(commands, { isQuiet, isBusybox, separator, files, pace: createPace(process, FILTER_BUSY_AFTER_TURNS) });
   const stdout = new SedOutput((text) => process.stdout.write(text), separator);
   let hasFailed = false;
   for (const group of isInPlace || options.has('s') ? names.map((name) => [name]) : [names]) {
