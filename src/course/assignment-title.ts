@@ -1,4 +1,4 @@
-/** An assignment's title, and the names that its SCORM package gets from it. Pure. */
+/** An assignment's title, and the names that files get from it. Pure. */
 import { fnv1a } from '#stdlib';
 
 export const TITLE_LENGTH_MAX = 100;
@@ -15,6 +15,13 @@ export function cleanTitle(typed: string): string | undefined {
   return line.trim().normalize() || undefined;
 }
 
+/** Returns the first words of a text that people typed, in a form that any system allows in a file name. */
+export const fileNameWords = (text: string): string[] =>
+  [...text]
+    .slice(0, NAME_LENGTH_MAX)
+    .join('')
+    .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+
 /**
  * Returns a package's identifier, and the start of its file name. They depend only on the title, so a package with other lessons can
  * replace an earlier one.
@@ -22,7 +29,5 @@ export function cleanTitle(typed: string): string | undefined {
 export function packageNames(title: string | undefined): { readonly identifier: string; readonly fileStem: string } {
   if (title === undefined) return { identifier: UNTITLED_PACKAGE, fileStem: UNTITLED_PACKAGE };
   const hash = fnv1a(title).toString(36);
-  const start = [...title.toLowerCase()].slice(0, NAME_LENGTH_MAX).join('');
-  const words = start.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  return { identifier: `${UNTITLED_PACKAGE}-${hash}`, fileStem: ['tabernetes', ...words, hash].join('-') };
+  return { identifier: `${UNTITLED_PACKAGE}-${hash}`, fileStem: ['tabernetes', ...fileNameWords(title.toLowerCase()), hash].join('-') };
 }

@@ -273,7 +273,7 @@ test("a deleted object comes back with the step's snapshot, and a disturbed pred
   expect(await after(1_500)).toBeUndefined();
   await settle(lab.lessons.guess('b'));
   await settle(session().solve());
-  const [result] = JSON.parse(resultsText('', course().progress.all, [])).lessons;
+  const [result] = JSON.parse(resultsText({ name: '' }, course().progress.all, [])).lessons;
   expect(result).toMatchObject({ guesses: 0, steps: [{}, { disturbed: true }] });
 });
 

@@ -2,13 +2,12 @@
 import type { Catalogue } from '../catalogue.ts';
 import { counted } from '../counted.ts';
 
-const NAMES_MAX = 5;
-
 export const teach: Catalogue['teach'] = {
   results: {
     holds:
       'Speichere eine Datei mit deinen Ergebnissen aus allen Lektionen, Quizzen, Aufgaben, Szenarien und Probeprüfungen. Nichts wird gesendet: Du gibst sie selbst ab.',
     name: 'Dein Name',
+    studentId: 'Matrikelnummer oder E-Mail (optional)',
     save: 'Ergebnisse speichern',
     needsName: 'Gib deinen Namen ein, damit deine Lehrkraft weiß, von wem die Ergebnisse sind.',
     noDownload: 'Falls kein Download startet, kopiere diesen Text in eine Datei',
@@ -71,11 +70,13 @@ export const teach: Catalogue['teach'] = {
     clear: 'Leeren',
     csv: 'CSV exportieren',
     refused: (count) => `${counted(count, 'Datei ließ', 'Dateien ließen')} sich nicht lesen:`,
-    combine: (names) =>
-      `Dateien mit demselben Namen zusammenführen und die besten Ergebnisse behalten: ${names.slice(0, NAMES_MAX).join(', ')}${names.length > NAMES_MAX ? ', …' : ''}`,
+    namesakes: 'Diese Namen kommen mehrmals vor. Ihre Ergebnisse bleiben getrennt, außer du führst sie zusammen.',
+    combineRows: (name, rows) => `Die ${rows} Zeilen von ${name} zusammenführen und die besten Ergebnisse behalten`,
     tabs: { overview: 'Übersicht', lessons: 'Lektionen', tasks: 'Aufgaben', scenarios: 'Szenarien', questions: 'Häufige Fehler' },
     nothing: 'Hier hat noch niemand Ergebnisse.',
     name: 'Name',
+    studentId: 'Matrikelnummer',
+    assignment: 'Arbeitsauftrag',
     files: 'Dateien',
     totals: {
       lessons: 'Beendete Lektionen',

@@ -2,13 +2,12 @@
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 
-const NAMES_MAX = 5;
-
 export const english = {
   results: {
     holds:
       'Save one file with your results from all lessons, quizzes, tasks, scenarios and mock exams. The lab doesn’t send it anywhere, so hand it in yourself.',
     name: 'Your name',
+    studentId: 'Student ID or email (optional)',
     save: 'Save results',
     needsName: 'Enter your name, so that your teacher knows whose results these are.',
     noDownload: 'If no download started, copy this text into a file',
@@ -69,11 +68,13 @@ export const english = {
     clear: 'Clear',
     csv: 'Export CSV',
     refused: (count: number) => `${counted(count, 'file', 'files')} couldn’t be read:`,
-    combine: (names: readonly string[]) =>
-      `Combine files with the same name, and keep the best results: ${names.slice(0, NAMES_MAX).join(', ')}${names.length > NAMES_MAX ? ', …' : ''}`,
+    namesakes: 'These names appear more than once. Their results stay separate unless you combine them.',
+    combineRows: (name: string, rows: number) => `Combine the ${rows} rows of ${name}, and keep the best results`,
     tabs: { overview: 'Overview', lessons: 'Lessons', tasks: 'Tasks', scenarios: 'Scenarios', questions: 'Missed questions' },
     nothing: 'No student has results here yet.',
     name: 'Name',
+    studentId: 'Student ID',
+    assignment: 'Assignment',
     files: 'Files',
     totals: {
       lessons: 'Lessons finished',

@@ -69,8 +69,15 @@ function scenariosOf({ scenarios }: Progress) {
     }));
 }
 
+/** What the learner entered, and the title of what they were assigned. */
+interface Cover {
+  readonly name: string;
+  readonly studentId?: string | undefined;
+  readonly assignment?: string | undefined;
+}
+
 /** Returns the results file as JSON. Format 1 only ever gains fields, so older readers keep working. */
-export function resultsText(name: string, progress: Progress, heads: Titles, taskHeads: Titles = []): string {
+export function resultsText(cover: Cover, progress: Progress, heads: Titles, taskHeads: Titles = []): string {
   const lessons = [...progress.lessons].map(([id, kept]) => ({
     id,
     title: heads.find((head) => head.id === id)?.title,
@@ -78,7 +85,8 @@ export function resultsText(name: string, progress: Progress, heads: Titles, tas
   }));
   const results = {
     format: 1,
-    name,
+    ...cover,
+    identities: [...progress.identities.keys()],
     lessons,
     quizzes: [...progress.quizzes].map(quizResultOf),
     ...practiceOf(progress, taskHeads),

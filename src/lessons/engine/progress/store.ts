@@ -5,6 +5,7 @@
 import { fnv1a } from '#stdlib';
 import { isExamRecord, type ExamRecord } from '../exam/exam-record.ts';
 import { CARDS } from './cards.ts';
+import { IDENTITIES } from './identities.ts';
 import { LESSONS } from './lessons.ts';
 import { QUIZZES, SITTINGS } from './quizzes.ts';
 import { isRecord, problemOf, type RecordKind, type TextStore } from './records.ts';
@@ -31,6 +32,7 @@ export const RECORD_KINDS = {
   help: HELP,
   sittings: SITTINGS,
   scenarios: SCENARIOS,
+  identities: IDENTITIES,
 };
 
 type Name = keyof typeof RECORD_KINDS;

@@ -54,12 +54,13 @@ const isProgressFile = objectWith({
   review: recordOf(RECORD_KINDS.cards.isValid),
   exams: listOf(isExamRecord),
   scenarios: optional(recordOf(RECORD_KINDS.scenarios.isValid)),
+  identities: optional(recordOf(RECORD_KINDS.identities.isValid)),
 });
 
 export function exportProgress({ progress }: Learner): string {
   progress.refresh();
-  const { lessons, quizzes, tasks, faults, cards: review, exams, scenarios } = progress.all;
-  const records = Object.entries({ lessons, quizzes, tasks, faults, review, scenarios }).map(
+  const { lessons, quizzes, tasks, faults, cards: review, exams, scenarios, identities } = progress.all;
+  const records = Object.entries({ lessons, quizzes, tasks, faults, review, scenarios, identities }).map(
     ([name, map]) => [name, Object.fromEntries<unknown>(map)] as const,
   );
   return `${JSON.stringify({ kind: PROGRESS_KIND, format: 1, ...Object.fromEntries(records), exams: [...exams.values()] })}\n`;
@@ -92,6 +93,7 @@ export async function importProgress(learner: Learner, bytes: Uint8Array): Promi
     cards: Object.entries(file.review),
     exams: examEntries(file.exams),
     scenarios: Object.entries(file.scenarios ?? {}),
+    identities: Object.entries(file.identities ?? {}),
   });
   return exportProgress(learner) !== before;
 }

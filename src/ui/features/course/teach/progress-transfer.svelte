@@ -8,6 +8,7 @@
   import { platformProgress } from '../../../state/device/platform-progress.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import FilePicker from '../../../components/file-picker.svelte';
+  import { identify } from './identity.ts';
   import { exportProgress, importProgress } from './progress-file.ts';
   import { bytesOf } from './saved-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
@@ -22,6 +23,7 @@
   const task = new Task();
 
   function save(): Promise<() => string> {
+    identify(course);
     saveFile(FILE, [exportProgress(course)]);
     return Promise.resolve(() => teachTexts().saved(FILE));
   }

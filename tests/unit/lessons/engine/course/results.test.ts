@@ -12,7 +12,7 @@ const outcome = (said: string, row = '') => ({ row, said, truth: 'yes', isRight:
 function resultsOf(entries: Parameters<ReturnType<FakeDevice['progress']>['merge']>[0]) {
   const progress = new FakeDevice().progress();
   progress.merge(entries);
-  return JSON.parse(resultsText('Ada', progress.all, HEADS, [HEADS[0]!, { id: 'a', title: 'The task a' }]));
+  return JSON.parse(resultsText({ name: 'Ada' }, progress.all, HEADS, [HEADS[0]!, { id: 'a', title: 'The task a' }]));
 }
 
 test('a lesson counts the own steps and the graded predictions, and lists every step', () => {

@@ -21,7 +21,7 @@ test('revising a finished lesson moves the learner back, but not the result that
   device.progress().update('lessons', 'a', () => ({ ...lessonWith(4, 1), yourTurn: { hints: 0, seconds: 1 } }));
   older.update('lessons', 'a', () => lessonWith(1, 2));
   const { all } = device.progress();
-  expect(JSON.parse(resultsText('', all, [])).lessons).toMatchObject([
+  expect(JSON.parse(resultsText({ name: '' }, all, [])).lessons).toMatchObject([
     { reachedEnd: true, stepsPassed: 4, guessesRight: 4, yourTurn: { passed: true } },
   ]);
   expect(latestOf(all.lessons.get('a')!).passed).toHaveLength(1);

@@ -10,6 +10,13 @@
   const { students, columns, hasTotals }: { students: readonly Student[]; columns: readonly Column[]; hasTotals: boolean } = $props();
   const texts = $derived(teachTexts().class);
   let shown = $state(PAGE_ROWS);
+  const hasOneAssignment = $derived(new Set(students.map(({ assignments }) => assignments.join())).size === 1);
+
+  /** Returns what tells a row from the others, besides its name. */
+  const detailsOf = ({ studentIds, hasNamesake, files, assignments }: Student): readonly string[] => [
+    ...(hasNamesake && studentIds.length === 0 ? files : studentIds),
+    ...(hasOneAssignment ? [] : assignments),
+  ];
 </script>
 
 <table>
@@ -29,7 +36,10 @@
   <tbody>
     {#each students.slice(0, shown) as student, row (row)}
       <tr>
-        <th scope="row" title={student.files.join('\n')}>{student.name}</th>
+        <th scope="row" title={student.files.join('\n')}>
+          {student.name}
+          {#each detailsOf(student) as detail, at (at)}<small class="fine-print">{detail}</small>{/each}
+        </th>
         {#each columns as column, at (at)}
           {const cell = $derived(column.cellOf(student))}
           <td class={{ done: cell?.isDone }}>{cell?.isDone ? '✓ ' : ''}{cell?.text ?? '–'}</td>

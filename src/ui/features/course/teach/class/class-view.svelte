@@ -1,5 +1,6 @@
 <!-- The results of a whole class, from the files that its students handed in. Nothing is stored. -->
 <script lang="ts">
+  import { fileNameWords } from '#course';
   import { teachTexts } from '#texts/en/teach.ts';
   import NotLoaded from '../../../../components/not-loaded.svelte';
   import Dialog from '../../../../components/dialog.svelte';
@@ -11,6 +12,7 @@
   import ClassTable from './class-table.svelte';
   import { columnsOf } from './columns.ts';
   import { csvOf } from './csv.ts';
+  import { nameOf, namesakesOf } from './namesakes.ts';
   import { readResultFiles, type RefusedFile, type ResultFile } from './result-files.ts';
   import { studentsOf } from './students.ts';
   import Button from '../../../../components/button.svelte';
@@ -26,15 +28,22 @@
   let loading = $state.raw(load());
   let files = $state.raw<readonly ResultFile[]>([]);
   let refused = $state.raw<readonly RefusedFile[]>([]);
-  let combinesNames = $state(true);
+  let combined = $state.raw<readonly string[]>([]);
   let tab = $state<(typeof TABS)[number]>('overview');
   let isDragging = $state(false);
-  const students = $derived(studentsOf(files, combinesNames));
-  const repeated = $derived(studentsOf(files, true).filter((student) => student.files.length > 1));
+  const people = $derived(namesakesOf(files));
+  const students = $derived(studentsOf(people, combined));
+  const repeated = $derived(people.filter((each) => each.key !== '' && each.students.length > 1));
+  const assignments = $derived([...new Set(students.flatMap((student) => student.assignments))].join(', '));
+  const csvName = $derived(`${['class-results', ...fileNameWords(assignments)].join('-')}.csv`);
 
   async function add(chosen: readonly File[]): Promise<void> {
     const read = await readResultFiles(chosen);
+    const before = people;
     files = [...files, ...read.filter((each) => 'results' in each)];
+    // The teacher's answer was about the students who were there, and not about a further namesake.
+    const countIn = (list: typeof people, key: string): number => list.find((each) => each.key === key)!.students.length;
+    combined = combined.filter((key) => countIn(people, key) <= countIn(before, key));
     refused = [...refused.filter(({ file }) => !read.some((each) => each.file === file)), ...read.filter((each) => 'problem' in each)];
   }
 
@@ -45,7 +54,15 @@
   }
 </script>
 
-<Dialog heading={texts.title} size="full" onClose={onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
+<Dialog
+  heading={assignments ? `${texts.title}: ${assignments}` : texts.title}
+  size="full"
+  onClose={onclose}
+  data-takes-files
+  ondragover={onDrag}
+  ondragleave={onDrag}
+  ondrop={onDrag}
+>
   {#await loading then [lessons, tasks]}
     <ErrorBoundary>
       {const columns = $derived(columnsOf(students, lessons, tasks))}
@@ -53,11 +70,8 @@
         <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
         <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
         {#if files.length > 0}
-          <Button onclick={() => ([files, refused] = [[], []])}>{texts.clear}</Button>
-          <Button
-            variant="primary"
-            onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
-          >
+          <Button onclick={() => ([files, refused, combined] = [[], [], []])}>{texts.clear}</Button>
+          <Button variant="primary" onclick={() => saveFile(csvName, [csvOf(students, Object.values(columns).flat(), navigator.language)])}>
             {texts.csv}
           </Button>
         {/if}
@@ -72,7 +86,20 @@
         </Notice>
       {/if}
       {#if repeated.length > 0}
-        <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
+        <fieldset class="list">
+          <legend>{texts.namesakes}</legend>
+          {#each repeated as { key, students: group } (key)}
+            <label class="tick">
+              <input
+                type="checkbox"
+                bind:checked={
+                  () => combined.includes(key), (isOn) => (combined = isOn ? [...combined, key] : combined.filter((each) => each !== key))
+                }
+              />
+              {texts.combineRows(nameOf(group[0]![0]!), group.length)}
+            </label>
+          {/each}
+        </fieldset>
       {/if}
       {#if files.length > 0}
         <Tabs
@@ -117,6 +144,14 @@
   .list {
     max-height: 104px;
     overflow: auto;
+  }
+  fieldset {
+    flex: none;
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    overflow-wrap: anywhere;
   }
   section {
     position: relative;

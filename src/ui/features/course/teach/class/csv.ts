@@ -29,12 +29,14 @@ export function csvOf(students: readonly Student[], columns: readonly Column[], 
   const header = [
     texts.name,
     ...columns.flatMap(({ title, units }) => units.map((unit) => (unit ? `${title} (${unit})` : title))),
+    texts.studentId,
+    texts.assignment,
     texts.files,
   ];
   const rows = students.map((student) => [
     student.name,
     ...columns.flatMap((column): readonly (number | undefined)[] => column.cellOf(student)?.numbers ?? column.units.map(() => undefined)),
-    student.files.join(' | '),
+    ...[student.studentIds, student.assignments, student.files].map((list) => list.join(' | ')),
   ]);
   return `\uFEFF${[header, ...rows].map((row) => `${row.map(fieldOf).join(separator)}\r\n`).join('')}`;
 }

@@ -39,6 +39,9 @@ const isResults = objectWith({
   name: isText,
   lessons: listOf(isLesson),
   // These fields are optional, because the first version of the lab didn't write them.
+  studentId: optional(isText),
+  identities: optional(listOf(isText)),
+  assignment: optional(isText),
   quizzes: optional(listOf(isQuiz)),
   tasks: optional(listOf(objectWith({ id: isText, title: optional(isText), attempts: isAmount, best: isPoints }))),
   faultsSolved: optional(isAmount),

@@ -1,13 +1,20 @@
 /** Turns result files into one record for each student. Pure. */
+import { nameOf, type Namesakes } from './namesakes.ts';
 import type { ResultFile, Results } from './result-files.ts';
 
-type Entry<List extends Exclude<keyof Results, 'name' | 'faultsSolved'>> = NonNullable<Results[List]>[number];
+type Entry<List extends 'lessons' | 'tasks' | 'scenarios' | 'quizzes' | 'exams'> = NonNullable<Results[List]>[number];
 
 /** A student's best result in each lesson, task, scenario, quiz and kind of exam. */
 export interface Student {
   /** The student's name, or the file's name if they gave none, which the first version of the lab allowed. */
   readonly name: string;
+  /** The IDs that the student entered. There are several only if the teacher has combined the files. */
+  readonly studentIds: readonly string[];
+  /** The titles of the assignments that the files were handed in for. */
+  readonly assignments: readonly string[];
   readonly files: readonly string[];
+  /** Whether another student in the class has the same name. */
+  readonly hasNamesake: boolean;
   readonly lessons: ReadonlyMap<string, Entry<'lessons'>>;
   readonly tasks: ReadonlyMap<string, Entry<'tasks'>>;
   readonly scenarios: ReadonlyMap<string, Entry<'scenarios'>>;
@@ -21,7 +28,7 @@ export const percentOf = (points: number, of: number): number => (of > 0 ? Math.
 
 export const stepsPassedIn = ({ steps }: Entry<'scenarios'>): number => steps.filter(({ passed }) => passed).length;
 
-const nameOf = ({ results }: ResultFile): string => results.name.normalize().trim().replaceAll(/\s+/g, ' ');
+const distinct = (texts: readonly (string | null | undefined)[]): string[] => [...new Set(texts.flatMap((text) => text || []))];
 
 /** Keeps the entry with the highest rank for each ID. Ranks are compared number by number, so later numbers only break ties. */
 function bestOf<T>(entries: readonly T[], idOf: (entry: T) => string, rankOf: (entry: T) => readonly number[]): Map<string, T> {
@@ -34,7 +41,7 @@ function bestOf<T>(entries: readonly T[], idOf: (entry: T) => string, rankOf: (e
   return best;
 }
 
-function studentOf(files: readonly ResultFile[]): Student {
+function studentOf(files: readonly ResultFile[], hasNamesake: boolean): Student {
   const all = files.map(({ results }) => results);
   const idOf = ({ id }: { id: string }): string => id;
   const lessons = all.flatMap((each) => each.lessons);
@@ -44,7 +51,10 @@ function studentOf(files: readonly ResultFile[]): Student {
   const exams = all.flatMap((each) => each.exams ?? []);
   return {
     name: nameOf(files[0]!) || files[0]!.file,
-    files: files.map(({ file }) => file),
+    studentIds: distinct(all.map(({ studentId }) => studentId)),
+    assignments: distinct(all.map(({ assignment }) => assignment)),
+    files: distinct(files.map(({ file }) => file)),
+    hasNamesake,
     lessons: bestOf(lessons, idOf, (lesson) => [Number(lesson.reachedEnd), lesson.stepsPassed, lesson.realSeconds]),
     tasks: bestOf(tasks, idOf, ({ best, attempts }) => [percentOf(best.points, best.of), attempts]),
     scenarios: bestOf(scenarios, idOf, (scenario) => [stepsPassedIn(scenario)]),
@@ -58,23 +68,12 @@ function studentOf(files: readonly ResultFile[]): Student {
   };
 }
 
-/**
- * Groups result files into students, sorted by name. Copies of a file always count once. With `combinesNames`, files with the same student
- * name are merged too.
- */
-export function studentsOf(files: readonly ResultFile[], combinesNames: boolean): Student[] {
-  const groups = new Map<string, ResultFile[]>();
-  for (const each of files) {
-    const name = nameOf(each).toLowerCase();
-    // Don't treat identical files as copies if they have no name and no lessons. Two different students can produce those.
-    const mayBeCopy = name !== '' || each.results.lessons.length > 0;
-    const key = combinesNames && name !== '' ? name : JSON.stringify([each.results, mayBeCopy || each.file]);
-    const group = groups.get(key) ?? [];
-    if (!group.some(({ file, results }) => file === each.file && JSON.stringify(results) === JSON.stringify(each.results)))
-      group.push(each);
-    groups.set(key, group);
-  }
+/** Returns the students, sorted by name. `combined` has the keys of the namesakes whom the teacher has declared to be one student. */
+export function studentsOf(people: readonly Namesakes[], combined: readonly string[] = []): Student[] {
+  const students = people.flatMap(({ key, students }) =>
+    combined.includes(key) ? studentOf(students.flat(), false) : students.map((files) => studentOf(files, students.length > 1)),
+  );
   // eslint-disable-next-line no-restricted-globals -- people's names are sorted as in the user's language
   const { compare } = new Intl.Collator(undefined, { numeric: true });
-  return [...groups.values()].map(studentOf).sort((a, b) => compare(a.name, b.name));
+  return students.sort((a, b) => compare(a.name, b.name));
 }

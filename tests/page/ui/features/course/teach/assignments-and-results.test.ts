@@ -139,3 +139,39 @@ test('an assignment goes to a student, and its results come back to the teacher'
     expect(tab.errors).toEqual([]);
   });
 });
+
+test('two students with one name keep their own results, under the assignment’s title', async () => {
+  const files = {};
+  async function handIn(studentId) {
+    await tab.page.getByLabel('Your name').fill('Wei Wang');
+    await tab.page.getByLabel('Student ID').fill(studentId);
+    const [file] = await Promise.all([tab.page.waitForEvent('download'), tab.page.keyboard.press('Enter')]);
+    expect(file.suggestedFilename()).toMatch(/^results-Wei-Wang-Week-1-\w{5}\.json$/);
+    files[`${Object.keys(files).length}-${file.suggestedFilename()}`] = readFileSync(await file.path(), 'utf8');
+  }
+  async function openAssignment() {
+    await tab.open(`${SMALL}&lessons=${STORE_LESSON}&title=Week+1`);
+    await seen('Hand in results').click();
+  }
+  await openAssignment();
+  await handIn('');
+  await openAssignment();
+  await handIn('s-1');
+  await tab.page.evaluate(() => localStorage.clear());
+  await openAssignment();
+  await handIn('');
+
+  await openSettings(tab.page);
+  await seen('For teachers').click();
+  await button('Class results').click();
+  await choose('Open result files…', files);
+  const dialog = tab.page.getByRole('dialog');
+  await textOf(dialog).toMatch(/^Class results: Week 1 .*2 students.* Wei Wang s-1 .* Wei Wang 2-results-/);
+  const rows = async () => (await download('Export CSV')).trimEnd().split('\r\n').slice(1);
+  expect(await rows()).toEqual([expect.stringContaining('"s-1","Week 1","0-'), expect.stringContaining('"","Week 1","2-')]);
+  await tab.page.getByRole('checkbox', { name: 'Combine the 2 rows of Wei Wang' }).check();
+  expect(await rows()).toHaveLength(1);
+  await choose('Open result files…', { 'third.json': OLD.replace('Zoë Müller', 'Wei Wang') });
+  await textOf(dialog).toContain('3 students');
+  expect(tab.errors).toEqual([]);
+});

@@ -55,7 +55,7 @@ describe('quiz results', () => {
     other.update('quizzes', 'nodes', () => ({ first: { a: right, b: right }, best: { right: 6, questions: 7 } }));
     one.update('quizzes', 'nodes', () => ({ first: { b: wrong }, best: { right: 4, questions: 7 } }));
     one.update('quizzes', 'availability', () => ({ first: { c: right } }));
-    expect(JSON.parse(resultsText('Ada', device.progress().all, [])).quizzes).toEqual([
+    expect(JSON.parse(resultsText({ name: 'Ada' }, device.progress().all, [])).quizzes).toEqual([
       {
         id: 'nodes',
         firstRight: 1,

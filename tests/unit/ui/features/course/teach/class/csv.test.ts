@@ -12,20 +12,26 @@ describe('the CSV file', () => {
   }
 
   test('has a header and a row for every student, with or without lessons', async () => {
-    const text = await csv({ z: OLD, a: withPractice('Ada "A" L', 4), b: changed({ name: 'Bo', lessons: [] }) });
+    const text = await csv({
+      z: OLD,
+      a: withPractice('Ada "A" L', 4),
+      b: changed({ name: 'Bo', lessons: [], studentId: '007', assignment: 'Week 1' }),
+    });
     const lesson = (title: string): string => `"${title} (finished)","${title} (steps)","${title} (skipped steps)"`;
     expect(text.split('\r\n')).toEqual([
       '\uFEFF"Name","Lessons finished","Tasks solved","Faults found","Correct predictions","Correct predictions (out of)","Minutes in lessons",' +
-        `"Quiz: Nodes and networking (%)","Short exam (%)",${lesson('Store')},${lesson('Who is who')},"probe (%)","probe (attempts)","Files"`,
-      '"Ada ""A"" L",0,0,1,0,0,0,75,75,,,,,,,66,2,"a"',
-      '"Bo",0,0,0,0,0,0,,,,,,,,,,,"b"',
-      '"Zoë Müller",1,0,0,2,6,6,,,1,4,0,0,2,0,,,"z"',
+        `"Quiz: Nodes and networking (%)","Short exam (%)",${lesson('Store')},${lesson('Who is who')},"probe (%)","probe (attempts)","Student ID","Assignment","Files"`,
+      '"Ada ""A"" L",0,0,1,0,0,0,75,75,,,,,,,66,2,"","","a"',
+      '"Bo",0,0,0,0,0,0,,,,,,,,,,,"007","Week 1","b"',
+      '"Zoë Müller",1,0,0,2,6,6,,,1,4,0,0,2,0,,,"","","z"',
       '',
     ]);
   });
 
   test('counts a task as solved only with full points', async () => {
-    expect(await csv({ a: withPractice('Ada', 6), b: withPractice('Bo', 5) })).toMatch(/"Ada",0,1,.*,100,2,"a"\r\n"Bo",0,0,.*,83,2,"b"/);
+    expect(await csv({ a: withPractice('Ada', 6), b: withPractice('Bo', 5) })).toMatch(
+      /"Ada",0,1,.*,100,2,"","","a"\r\n"Bo",0,0,.*,83,2,"","","b"/,
+    );
   });
 
   test('has semicolons where decimals have a comma', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { changed, classOf, old, OLD, withPractice } from './fixtures.ts';
 
-test('copies count once, a student’s files are combined unless the teacher says no, and nameless students stay apart', async () => {
+test('copies count once, and older files with one name are combined only if the teacher asks', async () => {
   const earlier = changed({ name: ' zoë  müller'.normalize('NFD'), lessons: [{ ...old.lessons[1], reachedEnd: false, stepsPassed: 1 }] });
   const nameless = changed({ name: '', lessons: [] });
   const files = {
@@ -13,11 +13,11 @@ test('copies count once, a student’s files are combined unless the teacher say
     e: nameless,
     f: nameless,
   };
-  const students = await classOf(files);
+  const students = await classOf(files, ['zoë müller']);
   expect(students.map(({ name }) => name)).toEqual(['e', 'f', 'Zoë Müller']);
   expect(students[2]!.lessons.get('what-is-in-the-store')).toEqual(old.lessons[1]);
   expect(students[2]!.tasks.get('probe')?.best.points).toBe(6);
-  expect((await classOf(files, false)).map((each) => each.files.join()).sort()).toEqual(['a,a (1)', 'b', 'c', 'd', 'e', 'f']);
+  expect((await classOf(files)).map((each) => each.files.join()).sort()).toEqual(['a,a (1)', 'b', 'c', 'd', 'e', 'f']);
 });
 
 test.each([
@@ -31,6 +31,7 @@ test.each([
       quizzes: [{ id: 'nodes', best: { right: level, questions: 7 }, firstAnswers: [] }],
       exams: [{ kind: 'short', percent: 30 * level, passed: level === 3 }],
       faultsSolved: level,
+      identities: ['one'],
     });
   const files = { better: file(3), worse: file(1) };
   const { lessons, tasks, quizzes, exams, faultsSolved } = (await classOf({ a: files[order[0]], b: files[order[1]] }))[0]!;

@@ -1,0 +1,10 @@
+/** Gives the learner's progress the code that their results and progress files carry. */
+import type { Course } from '#lessons';
+
+/** Returns one of the learner's codes, and creates it if they have none. */
+export function identify({ progress }: Pick<Course, 'progress'>): string {
+  progress.refresh();
+  const [code = crypto.getRandomValues(new BigUint64Array(1))[0]!.toString(36)] = progress.all.identities.keys();
+  progress.update('identities', code, () => true);
+  return code;
+}
