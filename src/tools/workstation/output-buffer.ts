@@ -4,7 +4,7 @@
  */
 
 /** A writer has to wait once this many characters are collected. It also bounds what still appears after Ctrl+C. */
-const COLLECTED_LENGTH_MAX = 16_384;
+const COLLECTED_LENGTH_MAX = 65_536;
 
 type Fd = 1 | 2;
 

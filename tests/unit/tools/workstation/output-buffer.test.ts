@@ -3,9 +3,16 @@ import { OutputBuffer } from '../../../../src/tools/workstation/output-buffer.ts
 import { flushPromises } from '../../lab/flush-promises.ts';
 
 function slowPage() {
-  const [sent, waiting] = [[], []];
-  const buffer = new OutputBuffer((fd, text) => new Promise((resolve) => void (sent.push(`${fd}:${text}`), waiting.push(resolve))));
-  const answer = () => (waiting.splice(0).forEach((resolve) => resolve()), flushPromises());
+  const sent: string[] = [];
+  const waiting: (() => void)[] = [];
+  const buffer = new OutputBuffer((fd, text) => {
+    sent.push(`${fd}:${text}`);
+    return new Promise((resolve) => waiting.push(resolve));
+  });
+  const answer = () => {
+    for (const resolve of waiting.splice(0)) resolve();
+    return flushPromises();
+  };
   return { buffer, sent, answer };
 }
 
@@ -17,7 +24,7 @@ test('sends the first write at once, and later ones together and in order', asyn
     [1, 'c'],
     [2, 'd'],
     [1, 'e'],
-  ])
+  ] as const)
     await buffer.write(fd, text);
   expect(sent).toEqual(['1:a']);
   const onFlushed = vi.fn();
@@ -36,9 +43,9 @@ test('makes an endless writer wait for the page', async () => {
     for (; lines < 5_000; lines++) await buffer.write(1, 'x'.repeat(64));
   })();
   await flushPromises();
-  expect(lines).toBe(257);
+  expect(lines).toBe(1_025);
   while (lines < 5_000) await answer();
-  expect(sent.length).toBeLessThan(50);
+  expect(sent.length).toBeLessThan(12);
 });
 
 test('reports a failed delivery to the next writer', async () => {

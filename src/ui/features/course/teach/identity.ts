@@ -5,6 +5,6 @@ import type { Course } from '#lessons';
 export function identify({ progress }: Pick<Course, 'progress'>): string {
   progress.refresh();
   const [code = crypto.getRandomValues(new BigUint64Array(1))[0]!.toString(36)] = progress.all.identities.keys();
-  progress.update('identities', code, () => true);
+  progress.update('identities', code, () => true as const);
   return code;
 }

@@ -141,8 +141,8 @@ test('an assignment goes to a student, and its results come back to the teacher'
 });
 
 test('two students with one name keep their own results, under the assignment’s title', async () => {
-  const files = {};
-  async function handIn(studentId) {
+  const files: Record<string, string> = {};
+  async function handIn(studentId: string) {
     await tab.page.getByLabel('Your name').fill('Wei Wang');
     await tab.page.getByLabel('Student ID').fill(studentId);
     const [file] = await Promise.all([tab.page.waitForEvent('download'), tab.page.keyboard.press('Enter')]);

@@ -13,7 +13,7 @@ export const changed = (change: object): string => JSON.stringify({ ...old, ...c
 
 export const read = (files: Record<string, string | Uint8Array>) =>
   readResultFiles(Object.entries(files).map(([name, content]) => new File([Buffer.from(content)], name)));
-export const classOf = async (files: Record<string, string>, combined = []) =>
+export const classOf = async (files: Record<string, string>, combined: string[] = []) =>
   studentsOf(namesakesOf((await read(files)).filter((each) => 'results' in each)), combined);
 
 export function withPractice(name: string, points: number): string {

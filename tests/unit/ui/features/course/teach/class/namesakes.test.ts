@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { changed, classOf } from './fixtures.ts';
 
-const file = (points, more = {}) =>
+const file = (points: number, more = {}) =>
   changed({ name: 'Wei Wang', lessons: [], tasks: [{ id: 'probe', attempts: 1, best: { points, of: 4 } }], ...more });
-const rowsOf = async (covers, combined) => {
+const rowsOf = async (covers: object[], combined?: string[]) => {
   const students = await classOf(Object.fromEntries(covers.map((cover, at) => [`f${at}`, file(at, cover)])), combined);
-  return students.map(({ files, tasks }) => `${files.toSorted().join('+')}: ${tasks.get('probe').best.points}`).sort();
+  return students.map(({ files, tasks }) => `${files.toSorted().join('+')}: ${tasks.get('probe')!.best.points}`).sort();
 };
 
 test.each([
