@@ -29,7 +29,7 @@ export { compareResults, hasBeenServed, OK, severityOf, worstOf } from './api/dr
 export type { DrillCause, DrillFinding, DrillRemedy, WhyEvidence } from '#facts';
 export type { NewClusterSpec } from './api/names.ts';
 export type { Lessons } from './api/lessons.ts';
-export type { Damage, TaskGrade, Tasks, TimelineEntry } from './api/tasks.ts';
+export type { Damage, TaskGrade, Tasks, TimelineEntry, Unchecked } from './api/tasks.ts';
 export type {
   AvailabilityMark,
   AvailabilityPeriod,

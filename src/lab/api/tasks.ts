@@ -31,11 +31,20 @@ export interface Damage {
   readonly name: string;
 }
 
+/** What a check lacked: a working API server, or objects that weren't recorded when the attempt began. */
+export type Unchecked = 'no-api' | 'no-baseline';
+
 export interface TaskGrade {
   readonly points: number;
   readonly of: number;
   /** The result of each check. A check that only penalizes damage has `of: 0`, and negative points if it fails. */
-  readonly checks: readonly (CheckResult & { readonly text: string; readonly points: number; readonly of: number })[];
+  readonly checks: readonly (CheckResult & {
+    readonly text: string;
+    readonly points: number;
+    readonly of: number;
+    /** Set if the check counts as passed, although it couldn't be tested in full. */
+    readonly unchecked?: Unchecked;
+  })[];
   readonly damage: readonly Damage[];
 }
 

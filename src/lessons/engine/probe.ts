@@ -1,9 +1,14 @@
 /** Runs the read-only command of a check. */
-import type { Lab } from '#lab';
+import type { Lab, LabEvents } from '#lab';
 import { errorMessage } from '#stdlib';
 
 /** Labels the spans of a probe's kubectl, so that the page doesn't mistake them for the learner's commands. */
-const AS_LESSON = 'export OTEL_SERVICE_NAME=tabernetes-lesson';
+const SERVICE_NAME = 'tabernetes-lesson';
+const AS_LESSON = `export OTEL_SERVICE_NAME=${SERVICE_NAME}`;
+
+/** Whether a span is that of a probe's kubectl or Helm, which has called the API server and failed. */
+export const isFailedApiCall = ({ attributes }: LabEvents['span']): boolean =>
+  attributes['service.name'] === SERVICE_NAME && attributes['kubectl.server'] !== undefined && attributes['process.exit.code'] !== 0;
 
 export interface Printed {
   readonly out: string;

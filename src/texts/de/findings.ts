@@ -10,6 +10,8 @@ export const translation: typeof english = {
   forObject: ' für %',
   cordon: ['nicht gesperrt', 'gesperrt'],
   power: ['eingeschaltet', 'ausgeschaltet'],
+  change: ['unverändert', 'geändert'],
+  apiFailure: { found: 'Anfragen an den API-Server schlagen fehl', expected: 'ein funktionierender API-Server, den diese Prüfung braucht' },
   setElsewhere: '. Der Wert steht stattdessen in %.',
   exitCode: 'keine Ausgabe, Exit-Code %',
   count: 'Anzahl: %',

@@ -99,7 +99,12 @@ export const practice: Catalogue['practice'] = {
     checked: 'Was geprüft wurde',
     passed: 'Bestanden:',
     failed: 'Nicht bestanden:',
-    collateral: 'Alles, was vorher lief, läuft noch',
+    notChecked: 'Nicht vollständig geprüft:',
+    unchecked: {
+      'no-api': 'Das ließ sich nicht vollständig prüfen, weil Anfragen an den API-Server fehlschlagen. Du verlierst dafür keine Punkte.',
+      'no-baseline': 'Das ließ sich nicht vollständig prüfen, weil dein Versuch mit einer früheren Version der Aufgabe begann. Du verlierst dafür keine Punkte.',
+    },
+    collateral: 'Sonst wurde nichts gelöscht oder gestoppt',
     damage: {
       deleted: (name) => `\`${name}\` wurde gelöscht.`,
       unavailable: (name) => `\`${name}\` ist nicht mehr verfügbar.`,

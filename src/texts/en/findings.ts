@@ -10,6 +10,8 @@ export const english = {
   forObject: ' for %',
   cordon: ['schedulable', 'cordoned'],
   power: ['powered on', 'powered off'],
+  change: ['unchanged', 'changed'],
+  apiFailure: { found: 'requests to the API server fail', expected: 'a working API server, which this check needs' },
   setElsewhere: '. The value is in % instead.',
   exitCode: 'no output, exit code %',
   count: 'number of %',

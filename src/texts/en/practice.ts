@@ -99,7 +99,12 @@ export const english = {
     checked: 'What was checked',
     passed: 'Passed:',
     failed: 'Failed:',
-    collateral: 'Everything that was working still works',
+    notChecked: 'Not fully checked:',
+    unchecked: {
+      'no-api': "This couldn't be fully checked, because requests to the API server fail. You lose no points for it.",
+      'no-baseline': "This couldn't be fully checked, because your attempt began with an earlier version of the task. You lose no points for it.",
+    },
+    collateral: 'Nothing else was deleted or stopped',
     damage: {
       deleted: (name: string) => `\`${name}\` was deleted.`,
       unavailable: (name: string) => `\`${name}\` is no longer available.`,

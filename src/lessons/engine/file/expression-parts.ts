@@ -1,6 +1,9 @@
 /** Tells what a parsed CEL expression reads and names. Unlike a search of its text, that doesn't depend on spaces, quotes or comments. */
 import type { CelExpression, CelProgram } from '#apimachinery';
 
+/** An expression, or a part of one. */
+type Parsed = Pick<CelProgram, 'tree'>;
+
 function childrenOf(node: CelExpression): readonly CelExpression[] {
   switch (node.type) {
     case 'literal':
@@ -21,7 +24,7 @@ function childrenOf(node: CelExpression): readonly CelExpression[] {
   }
 }
 
-function nodesOf(program: CelProgram): CelExpression[] {
+function nodesOf(program: Parsed): CelExpression[] {
   const nodes = [program.tree()];
   // The loop also visits the nodes that it appends.
   for (const node of nodes) nodes.push(...childrenOf(node));
@@ -30,10 +33,10 @@ function nodesOf(program: CelProgram): CelExpression[] {
 
 const isVariable = (node: CelExpression, name: string): boolean => node.type === 'name' && node.name === name;
 
-export const readsVariable = (program: CelProgram, name: string): boolean => nodesOf(program).some((node) => isVariable(node, name));
+export const readsVariable = (program: Parsed, name: string): boolean => nodesOf(program).some((node) => isVariable(node, name));
 
 /** Whether the expression reads `variable.field` or `variable["field"]`. */
-export function readsField(program: CelProgram, variable: string, field: string): boolean {
+export function readsField(program: Parsed, variable: string, field: string): boolean {
   return nodesOf(program).some((node) => {
     if (node.type === 'field') return isVariable(node.of, variable) && node.name === field;
     return node.type === 'index' && isVariable(node.of, variable) && node.key.type === 'literal' && node.key.value === field;

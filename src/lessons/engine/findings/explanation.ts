@@ -22,6 +22,8 @@ export interface Explanation {
 /** Matches the labels that every node has. They're hidden, or they would push the learner's own labels out of sight. */
 const STANDARD_LABEL = /^(?:beta\.|topology\.)?kubernetes\.io\//;
 const LENGTH_MAX = 240;
+/** The fields that only count an object's changes. Their values mean nothing to a learner. */
+const CHANGE_COUNTERS = ['metadata.generation', 'metadata.resourceVersion'];
 
 const filled = (pattern: string, value: string): string => pattern.split('%').join(value);
 const kindOf = (plural: string): string => (plural === 'endpoints' ? plural : plural.replace(/ies$/, 'y').replace(/(?<=ss)es$|s$/, ''));
@@ -165,6 +167,10 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
       expected: isNegated ? phrases.replaced : phrases.original,
       where: item,
     };
+  if (CHANGE_COUNTERS.includes(field) && (miss.origin?.source ?? 'before') === 'before') {
+    const wantsChange = ['>', '>='].includes(relation) !== isNegated;
+    return { found: phrases.change[Number(!wantsChange)]!, expected: phrases.change[Number(wantsChange)]!, where: item };
+  }
   const name = fieldText(miss, phrases);
   const where = miss.isCount ? [name && item, filled(phrases.count, name || source)] : [item, name];
   return {

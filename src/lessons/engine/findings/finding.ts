@@ -236,10 +236,10 @@ export function violationOf({ never }: Check, values: Values): Finding | undefin
 }
 
 /** Finds why a check fails. Returns undefined if it passes or nothing useful can be said. `values` must include the probe's result. */
-export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
+export function findingOf(check: Explained, values: Values, siblings: readonly Explained[], { isFinal = false } = {}): Finding | undefined {
   if (readsGuess(check.when)) return undefined;
   const created = ownObjects(values);
-  const finder = new MissFinder((candidate) => mayBeIntendedItem(candidate, values, created, siblings));
+  const finder = new MissFinder((candidate) => mayBeIntendedItem(candidate, values, created, siblings), isFinal);
   const missesOf = (program: CelProgram | undefined): Miss[] =>
     program ? finder.missesOf(program.tree(), new Scope(program, values)) : [];
   const own = missesOf(check.when);

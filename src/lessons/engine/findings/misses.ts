@@ -2,9 +2,9 @@
  * Finds the comparisons ("misses") that keep a CEL expression from being true. If the expression searches a list, they're those of the item
  * that comes closest to matching.
  */
-import type { CelExpression } from '#apimachinery';
+import { deepEqual, type CelExpression } from '#apimachinery';
 import { editDistance } from '#stdlib';
-import { ANY_ITEM } from './field-path.ts';
+import { ANY_ITEM, fieldAt } from './field-path.ts';
 import { isWhole, type Place, type Scope } from './scope.ts';
 
 export type Relation = '==' | '<' | '<=' | '>' | '>=' | 'in' | 'contains' | 'startsWith' | 'endsWith' | 'matches' | 'has' | 'exists';
@@ -112,8 +112,26 @@ function inWholeList(miss: Miss, list: Place | undefined, items: unknown): Miss 
   return { ...miss, ...list, relation: relation === '==' ? 'contains' : relation, found: items.length > LISTED_MAX ? undefined : items };
 }
 
+const hasFields = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
+/** Narrows a comparison of two structures, such as a spec and its earlier copy, to the first field in which they differ. */
+function firstDifference(miss: Miss): Miss {
+  const { found, expected, field, path } = miss;
+  const areLists = Array.isArray(found) && Array.isArray(expected) && found.length === expected.length;
+  if (!areLists && !(hasFields(found) && hasFields(expected))) return expected === undefined ? { ...miss, relation: 'has', isNegated: true } : miss;
+  const key = Object.keys({ ...expected, ...found }).find((each) => !deepEqual(fieldAt(found, [each]), fieldAt(expected, [each])));
+  if (key === undefined) return miss;
+  const place = areLists ? { path: [...path, Number(key)] } : { path: [...path, key], field: `${field}.${key}` };
+  return firstDifference({ ...miss, ...place, found: fieldAt(found, [key]), expected: fieldAt(expected, [key]) });
+}
+
 export class MissFinder {
-  constructor(private readonly mayBeMeant: (candidate: Candidate) => boolean) {}
+  /** With `isFinal`, the work is being graded, so a difference from `before` is worth reporting. During a lesson, it may be a step on the way. */
+  constructor(
+    private readonly mayBeMeant: (candidate: Candidate) => boolean,
+    private readonly isFinal = false,
+  ) {}
 
   /** Returns the comparisons that keep `node` from evaluating to `wanted`, or an empty list if it does. */
   missesOf(node: CelExpression, scope: Scope, wanted = true): Miss[] {
@@ -154,7 +172,10 @@ export class MissFinder {
       (scope.place(right)?.source === 'printed' && scope.place(left)?.source !== 'printed');
     const [actual, other] = isMirrored ? [right, left] : [left, right];
     const misses = this.#compare(actual, isMirrored ? MIRRORED[operator] : (operator as Relation), scope.value(other), scope, wanted);
-    return misses.map((miss) => ({ origin: scope.place(other), ...miss }));
+    const origin = scope.place(other);
+    const isEdit = ({ relation, isNegated, expected, field }: Miss): boolean =>
+      origin?.source === 'before' && relation === '==' && !isNegated && expected !== undefined && field !== '';
+    return misses.map((miss) => ({ origin, ...(isEdit(miss) ? firstDifference(miss) : miss) }));
   }
 
   #compare(node: CelExpression, relation: Relation, expected: unknown, scope: Scope, wanted: boolean): Miss[] {
@@ -199,16 +220,29 @@ export class MissFinder {
     const offender = this.#itemScopes(search, scope).find((each) => each.value(search.test) !== wanted);
     if (!offender) return this.#compare(search.list, 'has', undefined, scope, true);
     const { place, keys, others } = this.#judge(search, offender, wanted);
-    return !wanted && others.length === 0 && place?.field === ''
+    // An object's owner only says what it is. The learner can't change that, so the obstacle is that the object exists.
+    const isUnwanted = wanted ? others.length > 0 && others.every(({ field }) => field.startsWith('metadata.ownerReferences')) : others.length === 0;
+    return isUnwanted && place?.field === ''
       ? [{ ...place, relation: 'exists', isNegated: true }]
       : [...others, ...keys];
+  }
+
+  /** Explains a failed search in `before` by how the present differs from the earlier object that the search selects. */
+  #changes(search: Search, scope: Scope, wanted: boolean): Miss[] | undefined {
+    if (!this.isFinal) return undefined;
+    const all = mostPromising(this.#itemScopes(search, scope), search.test).map((each) => this.missesOf(search.test, each, wanted));
+    return cheapest(
+      all.filter((misses) => misses.length > 0 && misses.every(({ source }) => source !== 'before')),
+      (misses) => costOf(misses) + KEY_COST * misses.filter(({ field }) => KEYS.test(field)).length,
+    );
   }
 
   /** Explains a failed "any item" test by the item that comes closest to passing. Ties go to the newest item. */
   #nearest(search: Search, scope: Scope, wanted: boolean): Miss[] {
     const list = scope.place(search.list);
     const isTop = list !== undefined && isWhole(list);
-    if (list && INTERNAL_SOURCES.includes(list.source)) return [{ ...list, relation: 'exists', isNegated: false }];
+    if (list && INTERNAL_SOURCES.includes(list.source))
+      return (list.source === 'before' && this.#changes(search, scope, wanted)) || [{ ...list, relation: 'exists', isNegated: false }];
     const scopes = mostPromising(this.#itemScopes(search, scope), search.test);
     const filter = filterBehind(search.list);
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);

@@ -1,4 +1,7 @@
 /** Explains a task's failed check without giving away an answer that the learner has to find. */
+import type { Unchecked } from '#lab';
+import { inLanguage } from '#texts/bundled.ts';
+import { FINDING_PHRASES } from '#texts/en/findings.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
 import type { Task, TaskCheck } from '../file/task.ts';
 import { explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
@@ -22,7 +25,17 @@ export interface CheckDetails {
   /** Whether the check failed on a field that the learner can set directly, rather than as a side effect of something else. */
   readonly isWrongSetting: boolean;
   readonly drill?: DrillMiss;
+  /** Set if the check failed while it needed an API server that didn't work. Nothing is then known about any other cause. */
+  readonly lacksApi?: true;
+  /** Set if the check counts as passed, although it couldn't be tested in full. */
+  readonly unchecked?: Unchecked;
 }
+
+export const explainApiFailure = (language: string): CheckDetails => ({
+  explanation: inLanguage(FINDING_PHRASES, language).apiFailure,
+  isWrongSetting: false,
+  lacksApi: true,
+});
 
 function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
   const object = objectOf(item);
@@ -32,7 +45,7 @@ function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
 }
 
 export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): CheckDetails {
-  const first = findingOf(check, values, task.checks);
+  const first = findingOf(check, values, task.checks, { isFinal: true });
   // If the check's probe command failed, report only its output. The expected value or the objects involved may give the answer away.
   const finding =
     first?.probeMiss && !(check.explain && first.miss !== first.probeMiss)

@@ -7,7 +7,7 @@ import type { DrillFailure } from './drill-checks.ts';
 import type { CheckDetails } from './explain-check.ts';
 
 export interface Grade extends TaskGrade {
-  /** Why each failed check failed, by check ID. Grades stored by earlier releases have no details. */
+  /** Why a check failed or wasn't tested in full, by check ID. Grades stored by earlier releases have no details. */
   readonly details?: Readonly<Record<string, CheckDetails>>;
 }
 
@@ -32,6 +32,7 @@ export function gradeOf(
     points: isTrue ? points : 0 - penalty,
     of: points,
     ...(details[id]?.explanation && asStrings(details[id].explanation)),
+    ...(details[id]?.unchecked && { unchecked: details[id].unchecked }),
   });
   const checks = [
     ...task.checks.map(({ id, says, points, penalty }) => graded(id, lineText(says, fill), passed.has(id), points, penalty)),

@@ -6,7 +6,7 @@ import { CelError } from '#apimachinery';
 import type { Lab } from '#lab';
 import { namesIn } from '../file/expressions.ts';
 import type { Play, Template } from '../file/lesson.ts';
-import type { Task, TaskCheck } from '../file/task.ts';
+import { COLLATERAL, type Task, type TaskCheck } from '../file/task.ts';
 import type { IncidentEvent } from '../incident/events.ts';
 import type { LoadPoint } from '../incident/load-record.ts';
 import { IncidentRecorder, type Sample } from '../incident/recorder.ts';
@@ -20,8 +20,9 @@ import { discoverKinds, listKinds, readState, watchKinds, type ClusterState } fr
 import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './damage.ts';
 import { drillChecks, SKIPPED, type DrillWatcher } from './drill-checks.ts';
 import { gradeOf, withDrillFailures, type Grade } from './grade.ts';
-import { NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
-import { explainCheck, type CheckDetails } from './explain-check.ts';
+import { isFailedApiCall, NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
+import { explainApiFailure, explainCheck, type CheckDetails } from './explain-check.ts';
+import { measurablePart } from './measurable.ts';
 import { TEMPLATE_OWNERS } from '../findings/template-owner.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
@@ -31,7 +32,7 @@ export interface Baseline {
   readonly inventory: Inventory;
 }
 
-/** The failed checks, each with the values that explain its failure, if those are available. */
+/** The failed checks, each with the values that explain its failure. They're missing if the API server didn't return them. */
 type Failures = Map<TaskCheck, Values | undefined>;
 
 /** The timeout, in lab time, for listing objects and for each probe command. */
@@ -207,7 +208,7 @@ export class TaskSession {
 
   /** Evaluates an incident's goals for its timeline, without speeding up lab time. */
   #sample(previous: ClusterState | undefined): Promise<Sample> {
-    const goals = this.task.checks.filter(({ points }) => points > 0);
+    const goals = this.#measurable(this.task.checks).filter(({ points }) => points > 0);
     return this.#testingWaits(async () => {
       const state = await this.#readState([...new Set(['pods', 'nodes', ...this.#pluralsIn(goals)])]);
       return sampleOf(goals, state, await this.#failuresOf(goals, state, previous));
@@ -261,19 +262,53 @@ export class TaskSession {
 
   async #gradeOnce(task: Task, language: string): Promise<Grade> {
     const { inventory } = this.#requireBaseline();
-    const [state, listed] = await this.#read([...new Set([...EXPLAINING, ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
-    const failed = await this.#failuresOf(task.checks, state);
-    this.#recorder?.note(sampleOf(task.checks, state, failed));
-    const met = task.checks.filter((check) => !failed.has(check));
+    const checks = this.#measurable(task.checks);
+    const [state, listed] = await this.#read([...new Set([...EXPLAINING, ...this.#pluralsIn(checks)])], kindsIn(inventory));
+    const isApiDown = EXPLAINING.every((plural) => !state.objects[plural]);
+    const [failed, cutOff] = isApiDown ? await this.#failuresWithoutApi(checks, state) : [await this.#failuresOf(checks, state), []];
+    this.#recorder?.note(sampleOf(checks, state, failed));
+    const met = checks.filter((check) => !failed.has(check));
     for (const [check, values] of await this.#hold(met, state)) failed.set(check, values);
     this.#throwIfClosed();
     const details: Record<string, CheckDetails> = {};
-    for (const [check, values] of failed) if (values) details[check.id] = explainCheck(check, task, values, language);
-    const passed = new Set(task.checks.filter((check) => !failed.has(check)).map(({ id }) => id));
+    for (const check of checks) {
+      const [values, isCutOff] = [failed.get(check), cutOff.includes(check)];
+      if (failed.has(check)) details[check.id] = values && !isCutOff ? explainCheck(check, task, values, language) : explainApiFailure(language);
+      else if (isCutOff && check.penalty > 0) details[check.id] = { isWrongSetting: false, unchecked: 'no-api' };
+      else if (!task.checks.includes(check)) details[check.id] = { isWrongSetting: false, unchecked: 'no-baseline' };
+    }
+    const passed = new Set(checks.filter((check) => !failed.has(check)).map(({ id }) => id));
     // Outages during an unresolved incident aren't the learner's fault, so only deletions count as damage.
     const isOngoing = task.incident && [...failed.keys()].some(({ points }) => points > 0);
     const damage = damageOf(inventory, listed, state.machines, task.expendable).filter(({ what }) => !isOngoing || what === 'deleted');
+    const hadObjects = [...kindsIn(inventory)].some((kind) => kind !== 'machines');
+    if (isApiDown && hadObjects && damage.length === 0) details[COLLATERAL] = { isWrongSetting: false, unchecked: 'no-api' };
     return gradeOf(task, passed, damage, this.textOf, details);
+  }
+
+  #measurable(checks: readonly TaskCheck[]): TaskCheck[] {
+    const { objects } = this.#requireBaseline().before;
+    const missing = this.#pluralsIn(checks).filter((plural) => !objects[plural]);
+    return checks.map((check) => measurablePart(check, missing));
+  }
+
+  /** Like `#failuresOf`, and also returns the checks whose probes were cut off, because they called the API server. */
+  async #failuresWithoutApi(checks: readonly TaskCheck[], state: ClusterState): Promise<[Failures, TaskCheck[]]> {
+    const failed: Failures = new Map();
+    const cutOff: TaskCheck[] = [];
+    for (const check of checks) {
+      const stop = this.lab.on('span', (span) => {
+        if (check.probe && isFailedApiCall(span)) cutOff.push(check);
+      });
+      try {
+        for (const [each, values] of await this.#failuresOf([check], state)) failed.set(each, values);
+        // Spans are reported in batches, so the probe's may arrive after its result.
+        if (check.probe) await this.#fastForward(REPORTED_WITHIN_MS);
+      } finally {
+        stop();
+      }
+    }
+    return [failed, cutOff];
   }
 
   /** Evaluates the checks, and returns those that fail. A check with a hold time gets `heldFrom` as its `before` variable. */
@@ -284,7 +319,7 @@ export class TaskSession {
       const values = this.#valuesIn(state, check.holdsMs ? heldFrom : undefined);
       const printed = await this.#probe(check, values);
       const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
-      // Give no explanation if a list is missing, because with the API server down every object would seem to be gone.
+      // Don't explain from the objects if a list is missing, because with the API server down every object would seem to be gone.
       const isListed = this.#pluralsIn(check).every((plural) => state.objects[plural]);
       const explaining: Values = (name) => (EXPLAINING.includes(name) ? (state.objects[name] ?? []) : known(name));
       if (!isTrue(check.when, known)) failed.set(check, isListed ? explaining : undefined);

@@ -33,13 +33,13 @@
 
 <h3>{texts.checked}</h3>
 <ul class="plain-list" data-checks>
-  {#each grade.checks as { id, text, passed, points, of, found, expected } (id)}
+  {#each grade.checks as { id, text, passed, points, of, found, expected, unchecked } (id)}
     {const check = $derived(task.checks.find((each) => each.id === id))}
     {const miss = $derived(grade.details?.[id]?.drill)}
-    <li class={{ failed: !passed }} data-check={id}>
-      <span class="mark" aria-hidden="true"><Icon name={passed ? 'Check' : 'X'} /></span>
+    <li class={{ failed: !passed, unchecked }} data-check={id}>
+      <span class="mark" aria-hidden="true"><Icon name={unchecked ? 'Minus' : passed ? 'Check' : 'X'} /></span>
       <span class="text">
-        <span class="visually-hidden">{passed ? texts.passed : texts.failed}</span>
+        <span class="visually-hidden">{unchecked ? texts.notChecked : passed ? texts.passed : texts.failed}</span>
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
       </span>
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
@@ -47,6 +47,7 @@
       {:else if diagnosis && check === firstFailure(task, grade)}<div><WhyLine {diagnosis} /></div>
       {:else if found && expected}<div><FoundExpected {found} {expected} {...grade.details?.[id]?.explanation} /></div>{/if}
       {#if !passed && check?.missed && showsMissed(check, task, grade, diagnosed === grade)}<p><Line parts={check.missed} at={0} /></p>{/if}
+      {#if unchecked}<p class="soft">{texts.unchecked[unchecked]}</p>{/if}
       {#if id === COLLATERAL}
         {#each grade.damage as { what, name }, at (at)}<p class="breakable"><Marked text={texts.damage[what](name)} /></p>{/each}
       {/if}
@@ -76,6 +77,9 @@
   }
   .failed > .mark {
     color: var(--bad);
+  }
+  .unchecked > .mark {
+    color: var(--ink-soft);
   }
   p,
   div {

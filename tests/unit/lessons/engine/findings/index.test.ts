@@ -103,6 +103,27 @@ test.each([
   expect(after('nginx:1.27')).toBeUndefined();
 });
 
+test.each([
+  ['p.metadata.generation > 2', 'unchanged (pod/web)', 'changed'],
+  ['before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.metadata.generation == p.metadata.generation)', 'changed (pod/web)', 'unchanged'],
+  ['before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.spec == p.spec)', 'nginx (pod/web, spec.containers[0].image)', 'redis'],
+  ['before.pods.exists(b, b.metadata.name == "web" && b.metadata.labels == p.metadata.labels)', 'b (pod/web, metadata.labels.added)', 'not set'],
+])('a change since the start is described, and not counted: %s', (condition, found, expected) => {
+  const was = pod('web');
+  const now = {
+    metadata: { ...was.metadata, generation: 2, labels: { ...was.metadata.labels, added: 'b' } },
+    spec: { ...was.spec, containers: [{ ...was.spec.containers[0], image: 'nginx' }] },
+  };
+  const before = { pods: [old, { ...was, metadata: { ...was.metadata, generation: 1 } }] };
+  expect(explain({ when: ofWeb(condition) }, 'storage', 'en', { ...VALUES, pods: [old, now], before })).toEqual({ found, expected });
+});
+
+test('a pod with the wrong kind of owner is itself the obstacle', () => {
+  const web = { ...pod('web'), metadata: { ...pod('web').metadata, ownerReferences: [{ kind: 'ReplicaSet' }] } };
+  const when = 'pods.all(p, p.spec.nodeName != "worker-1" || p.metadata.ownerReferences[0].kind == "DaemonSet")';
+  expect(explain({ when }, 'storage', 'en', { ...VALUES, pods: [web] })).toEqual({ found: 'pod/web', expected: 'no pod/web' });
+});
+
 test('German has its own words', () => {
   expect(explain({ when: ofWeb('p.spec.priority >= 1') }, 'storage', 'de')).toEqual({
     found: 'nicht gesetzt (pod/web, spec.priority)',

@@ -16,6 +16,7 @@ test.each([
   ['nothing else explains', {}, false, ['guard', 'first']],
   ['the first failure has a diagnosis', {}, true, ['guard']],
   ['a later check has a wrong setting', { second: { isWrongSetting: true } }, true, ['guard', 'second']],
+  ['the API server is down', { guard: { lacksApi: true }, first: { lacksApi: true } }, false, []],
   ['drills decide', { first: { drill: { what: 'skipped' } }, second: { drill: { what: 'trial' } } }, false, ['guard', 'second']],
 ])('the author’s notes that are shown if %s', (_, details, isDiagnosed, ids) => {
   const shown = task.checks.filter((check) => showsMissed(check, task, gradeWith(details), isDiagnosed));
