@@ -22,7 +22,7 @@ export type { LoadPoint } from './engine/incident/load-record.ts';
 export { shownIncident, type ShownIncident } from './engine/incident/shown-timeline.ts';
 export { TaskLeft, type OpenTask } from './engine/practice/open-task.ts';
 export type { DrillMiss } from './engine/practice/drill-checks.ts';
-export type { Grade } from './engine/practice/grade.ts';
+export { isOfCurrentChecks, type Grade } from './engine/practice/grade.ts';
 export type { TaskResult } from './engine/progress/tasks.ts';
 export { taskHeads, taskOf } from './content/tasks/library.ts';
 export { coreLessons, lessonAfter, trackOf, TRACKS, type Track } from './engine/course/next-lesson.ts';

@@ -39,6 +39,7 @@ test('a task is graded by the cluster, and its first and best grades are saved',
       { id: 'collateral', text: 'Nothing else was deleted or stopped', passed: true, points: 0, of: 0 },
     ],
     damage: [],
+    fingerprint: expect.any(Number),
     details: { scaled: { explanation: expect.objectContaining({ found: '1' }), isWrongSetting: false } },
   });
   await sh(`kubectl delete deployment ${name}; kubectl create deployment ${name} --image=nginx:1.27 --replicas=${count}`);

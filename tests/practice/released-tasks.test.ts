@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { taskOf } from '#lessons';
+import { decodeSnapshot } from '#lab';
+import { isOfCurrentChecks, taskOf } from '#lessons';
 import { readExpression } from '../../src/lessons/engine/file/expressions.ts';
 import { visit } from '../lessons/visit.ts';
 import { withAttempt } from './attempts.ts';
@@ -25,13 +26,21 @@ async function gradeStored(id, more = []) {
   onTestFinished(() => lab.close());
   await lab.lessons.list();
   const task = await taskOf(id);
-  return settle(course().practice.gradeSaved({ ...task, checks: [...task.checks, ...more] }, 0, structuredClone(bodies[id])));
+  const { snapshot, state } = structuredClone(bodies[id]);
+  const stored = { snapshot: decodeSnapshot(snapshot), state };
+  return settle(course().practice.gradeSaved({ ...task, checks: [...task.checks, ...more] }, 0, stored));
 }
 
 test.each(Object.keys(bodies))('the solved attempt at %s still gets full points', async (id) => {
   const { points, of, checks } = await gradeStored(id);
   expect(checks.filter(({ passed }) => !passed)).toEqual([]);
   expect(points).toBe(of);
+});
+
+test('a stored grade is not shown under the labels of newer checks', async () => {
+  const id = 'drain-within-a-budget';
+  const task = await taskOf(id, 'de');
+  expect([bodies[id].state.grade, await gradeStored(id)].map((grade) => isOfCurrentChecks(grade, task))).toEqual([false, true]);
 });
 
 test('a comparison with a kind that was not recorded costs nothing and is not claimed, and the rest of its check applies', async () => {
@@ -58,7 +67,10 @@ test('with the API server down, only the checks that need it say so', async () =
       probing('local', 'kubectl config view | wc -l; ls missing', 'printed.code == 0', 1),
       probing('guard', 'kubectl get secrets -o name', 'printed.out == ""'),
     ];
-    const { checks, details } = await student.settle(session.grade({ ...session.task, checks: [...session.task.checks, ...more] }), 600_000);
+    const { checks, details } = await student.settle(
+      session.grade({ ...session.task, checks: [...session.task.checks, ...more] }),
+      600_000,
+    );
     expect(checks.filter(({ id }) => details[id]?.lacksApi).map(({ id, found }) => [id, found])).toEqual([
       ['restored', 'requests to the API server fail'],
       ['kubectl', 'requests to the API server fail'],

@@ -102,7 +102,8 @@ export const practice: Catalogue['practice'] = {
     notChecked: 'Nicht vollständig geprüft:',
     unchecked: {
       'no-api': 'Das ließ sich nicht vollständig prüfen, weil Anfragen an den API-Server fehlschlagen. Du verlierst dafür keine Punkte.',
-      'no-baseline': 'Das ließ sich nicht vollständig prüfen, weil dein Versuch mit einer früheren Version der Aufgabe begann. Du verlierst dafür keine Punkte.',
+      'no-baseline':
+        'Das ließ sich nicht vollständig prüfen, weil dein Versuch mit einer früheren Version der Aufgabe begann. Du verlierst dafür keine Punkte.',
     },
     collateral: 'Sonst wurde nichts gelöscht oder gestoppt',
     damage: {

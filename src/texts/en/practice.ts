@@ -102,7 +102,8 @@ export const english = {
     notChecked: 'Not fully checked:',
     unchecked: {
       'no-api': "This couldn't be fully checked, because requests to the API server fail. You lose no points for it.",
-      'no-baseline': "This couldn't be fully checked, because your attempt began with an earlier version of the task. You lose no points for it.",
+      'no-baseline':
+        "This couldn't be fully checked, because your attempt began with an earlier version of the task. You lose no points for it.",
     },
     collateral: 'Nothing else was deleted or stopped',
     damage: {

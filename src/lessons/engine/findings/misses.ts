@@ -119,7 +119,8 @@ const hasFields = (value: unknown): value is object =>
 function firstDifference(miss: Miss): Miss {
   const { found, expected, field, path } = miss;
   const areLists = Array.isArray(found) && Array.isArray(expected) && found.length === expected.length;
-  if (!areLists && !(hasFields(found) && hasFields(expected))) return expected === undefined ? { ...miss, relation: 'has', isNegated: true } : miss;
+  if (!areLists && !(hasFields(found) && hasFields(expected)))
+    return expected === undefined ? { ...miss, relation: 'has', isNegated: true } : miss;
   const key = Object.keys({ ...expected, ...found }).find((each) => !deepEqual(fieldAt(found, [each]), fieldAt(expected, [each])));
   if (key === undefined) return miss;
   const place = areLists ? { path: [...path, Number(key)] } : { path: [...path, key], field: `${field}.${key}` };
@@ -221,10 +222,10 @@ export class MissFinder {
     if (!offender) return this.#compare(search.list, 'has', undefined, scope, true);
     const { place, keys, others } = this.#judge(search, offender, wanted);
     // An object's owner only says what it is. The learner can't change that, so the obstacle is that the object exists.
-    const isUnwanted = wanted ? others.length > 0 && others.every(({ field }) => field.startsWith('metadata.ownerReferences')) : others.length === 0;
-    return isUnwanted && place?.field === ''
-      ? [{ ...place, relation: 'exists', isNegated: true }]
-      : [...others, ...keys];
+    const isUnwanted = wanted
+      ? others.length > 0 && others.every(({ field }) => field.startsWith('metadata.ownerReferences'))
+      : others.length === 0;
+    return isUnwanted && place?.field === '' ? [{ ...place, relation: 'exists', isNegated: true }] : [...others, ...keys];
   }
 
   /** Explains a failed search in `before` by how the present differs from the earlier object that the search selects. */

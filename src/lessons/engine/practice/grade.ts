@@ -1,5 +1,6 @@
 /** Turns the outcomes of a task's checks into points. Pure. */
 import type { Damage, TaskGrade } from '#lab';
+import { fingerprintOf } from '../attempts/fingerprint.ts';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import { COLLATERAL, type Task } from '../file/task.ts';
 import { asStrings } from '../findings/explanation.ts';
@@ -9,7 +10,12 @@ import type { CheckDetails } from './explain-check.ts';
 export interface Grade extends TaskGrade {
   /** Why a check failed or wasn't tested in full, by check ID. Grades stored by earlier releases have no details. */
   readonly details?: Readonly<Record<string, CheckDetails>>;
+  /** The fingerprint of the task that was graded. Grades stored by earlier releases have none. */
+  readonly fingerprint?: number;
 }
+
+/** Whether a grade comes from the task's current checks. If not, their labels may claim more than it has tested. */
+export const isOfCurrentChecks = (grade: Grade, task: Task): boolean => grade.fingerprint === fingerprintOf(task);
 
 /** Collateral damage costs this share of a task's points, rounded up. */
 const DAMAGE_SHARE = 1 / 3;

@@ -4,6 +4,7 @@
  */
 import { CelError } from '#apimachinery';
 import type { Lab } from '#lab';
+import { fingerprintOf } from '../attempts/fingerprint.ts';
 import { namesIn } from '../file/expressions.ts';
 import type { Play, Template } from '../file/lesson.ts';
 import { COLLATERAL, type Task, type TaskCheck } from '../file/task.ts';
@@ -219,6 +220,10 @@ export class TaskSession {
    * Grades the cluster's state, and then runs the drill for the checks that can still pass. Pass the `task` as translated into `language`.
    */
   async grade(task = this.task, language = 'en', watcher?: DrillWatcher): Promise<Grade> {
+    return { ...(await this.#gradeWithDrill(task, language, watcher)), fingerprint: fingerprintOf(task) };
+  }
+
+  async #gradeWithDrill(task: Task, language: string, watcher: DrillWatcher | undefined): Promise<Grade> {
     const best = await this.#gradeState(task, language);
     const open = task.checks.filter(({ id, drill }) => drill && best.checks.some((check) => check.id === id && check.passed));
     if (!task.drill || open.length === 0) return best;
@@ -273,7 +278,8 @@ export class TaskSession {
     const details: Record<string, CheckDetails> = {};
     for (const check of checks) {
       const [values, isCutOff] = [failed.get(check), cutOff.includes(check)];
-      if (failed.has(check)) details[check.id] = values && !isCutOff ? explainCheck(check, task, values, language) : explainApiFailure(language);
+      if (failed.has(check))
+        details[check.id] = values && !isCutOff ? explainCheck(check, task, values, language) : explainApiFailure(language);
       else if (isCutOff && check.penalty > 0) details[check.id] = { isWrongSetting: false, unchecked: 'no-api' };
       else if (!task.checks.includes(check)) details[check.id] = { isWrongSetting: false, unchecked: 'no-baseline' };
     }

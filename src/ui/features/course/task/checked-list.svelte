@@ -1,6 +1,6 @@
 <!-- Lists a graded task's checks with their points and findings. The first failed check also shows its cause. -->
 <script lang="ts">
-  import { COLLATERAL, type Grade, type Task } from '#lessons';
+  import { COLLATERAL, isOfCurrentChecks, type Grade, type Task } from '#lessons';
   import { practiceTexts } from '#texts/en/practice.ts';
   import Marked from '../../../components/marked.svelte';
   import Line from '../steps/line.svelte';
@@ -15,6 +15,7 @@
 
   const { task, grade }: { task: Task; grade: Grade } = $props();
   const texts = $derived(practiceTexts().grade);
+  const isCurrent = $derived(isOfCurrentChecks(grade, task));
   const loadDrillMiss = () => import('./drill-miss.svelte');
   fillTaskValues(() => task);
   const { lab, learning } = getViews();
@@ -40,7 +41,7 @@
       <span class="mark" aria-hidden="true"><Icon name={unchecked ? 'Minus' : passed ? 'Check' : 'X'} /></span>
       <span class="text">
         <span class="visually-hidden">{unchecked ? texts.notChecked : passed ? texts.passed : texts.failed}</span>
-        {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
+        {#if check && isCurrent}<Line parts={check.says} at={0} />{:else}<Marked text={id === COLLATERAL ? texts.collateral : text} />{/if}
       </span>
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
       {#if miss}<div><Lazy load={loadDrillMiss} props={{ miss }} /></div>

@@ -105,9 +105,17 @@ test.each([
 
 test.each([
   ['p.metadata.generation > 2', 'unchanged (pod/web)', 'changed'],
-  ['before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.metadata.generation == p.metadata.generation)', 'changed (pod/web)', 'unchanged'],
+  [
+    'before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.metadata.generation == p.metadata.generation)',
+    'changed (pod/web)',
+    'unchanged',
+  ],
   ['before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.spec == p.spec)', 'nginx (pod/web, spec.containers[0].image)', 'redis'],
-  ['before.pods.exists(b, b.metadata.name == "web" && b.metadata.labels == p.metadata.labels)', 'b (pod/web, metadata.labels.added)', 'not set'],
+  [
+    'before.pods.exists(b, b.metadata.name == "web" && b.metadata.labels == p.metadata.labels)',
+    'b (pod/web, metadata.labels.added)',
+    'not set',
+  ],
 ])('a change since the start is described, and not counted: %s', (condition, found, expected) => {
   const was = pod('web');
   const now = {

@@ -7,7 +7,8 @@ const VALUES = { pods: [{ name: 'web' }], before: { pods: [{ name: 'old' }] }, p
 
 function checkOf(fields) {
   const head = '---\nkind: task\nid: own\ntitle: Own\nminutes: 1\ndomain: storage\n---\n## Task\nDo it.\n';
-  return readTask(`${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Done', ...fields })}\n~~~\n\n~~~solution\n- ls\n~~~\n`, 'own.md').checks[0];
+  return readTask(`${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Done', ...fields })}\n~~~\n\n~~~solution\n- ls\n~~~\n`, 'own.md')
+    .checks[0];
 }
 const passes = (fields) => isTrue(measurablePart(checkOf(fields), ['secrets']).when, (name) => VALUES[name]);
 
