@@ -270,7 +270,9 @@ export class TaskSession {
     const checks = this.#measurable(task.checks);
     const [state, listed] = await this.#read([...new Set([...EXPLAINING, ...this.#pluralsIn(checks)])], kindsIn(inventory));
     const isApiDown = EXPLAINING.every((plural) => !state.objects[plural]);
-    const [failed, cutOff] = isApiDown ? await this.#failuresWithoutApi(checks, state) : [await this.#failuresOf(checks, state), []];
+    const [failed, cutOff]: [Failures, TaskCheck[]] = isApiDown
+      ? await this.#failuresWithoutApi(checks, state)
+      : [await this.#failuresOf(checks, state), []];
     this.#recorder?.note(sampleOf(checks, state, failed));
     const met = checks.filter((check) => !failed.has(check));
     for (const [check, values] of await this.#hold(met, state)) failed.set(check, values);
