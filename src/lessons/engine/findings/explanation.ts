@@ -22,7 +22,7 @@ export interface Explanation {
 /** Matches the labels that every node has. They're hidden, or they would push the learner's own labels out of sight. */
 const STANDARD_LABEL = /^(?:beta\.|topology\.)?kubernetes\.io\//;
 const LENGTH_MAX = 240;
-/** The fields that only count an object's changes. Their values mean nothing to a learner. */
+/** The fields that only count an object's changes. Compared with their first value, they only tell whether it has changed. */
 const CHANGE_COUNTERS = ['metadata.generation', 'metadata.resourceVersion'];
 
 const filled = (pattern: string, value: string): string => pattern.split('%').join(value);
@@ -167,8 +167,8 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
       expected: isNegated ? phrases.replaced : phrases.original,
       where: item,
     };
-  if (CHANGE_COUNTERS.includes(field) && (miss.origin?.source ?? 'before') === 'before') {
-    const wantsChange = ['>', '>='].includes(relation) !== isNegated;
+  if (CHANGE_COUNTERS.includes(field) && (miss.origin ? miss.origin.source === 'before' : Number(miss.expected) === 1)) {
+    const wantsChange = Number(miss.found) <= Number(miss.expected);
     return { found: phrases.change[Number(!wantsChange)]!, expected: phrases.change[Number(wantsChange)]!, where: item };
   }
   const name = fieldText(miss, phrases);

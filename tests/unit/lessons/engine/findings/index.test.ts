@@ -104,7 +104,8 @@ test.each([
 });
 
 test.each([
-  ['p.metadata.generation > 2', 'unchanged (pod/web)', 'changed'],
+  ['p.metadata.generation == 1', 'changed (pod/web)', 'unchanged'],
+  ['p.metadata.generation == 3', '2 (pod/web, metadata.generation)', '3'],
   [
     'before.pods.exists(b, b.metadata.uid == p.metadata.uid && b.metadata.generation == p.metadata.generation)',
     'changed (pod/web)',
@@ -124,6 +125,12 @@ test.each([
   };
   const before = { pods: [old, { ...was, metadata: { ...was.metadata, generation: 1 } }] };
   expect(explain({ when: ofWeb(condition) }, 'storage', 'en', { ...VALUES, pods: [old, now], before })).toEqual({ found, expected });
+});
+
+test('an object that should have changed is reported as unchanged', () => {
+  const pods = [{ metadata: { ...pod('web').metadata, generation: 1 } }];
+  const when = ofWeb('p.metadata.generation > 1');
+  expect(explain({ when }, 'storage', 'en', { ...VALUES, pods })).toEqual({ found: 'unchanged (pod/web)', expected: 'changed' });
 });
 
 test('a pod with the wrong kind of owner is itself the obstacle', () => {
