@@ -167,7 +167,11 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
       expected: isNegated ? phrases.replaced : phrases.original,
       where: item,
     };
-  if (CHANGE_COUNTERS.includes(field) && (miss.origin ? miss.origin.source === 'before' : Number(miss.expected) === 1)) {
+  if (
+    CHANGE_COUNTERS.includes(field) &&
+    relation !== '>=' &&
+    (miss.origin ? miss.origin.source === 'before' : Number(miss.expected) === 1)
+  ) {
     const wantsChange = Number(miss.found) <= Number(miss.expected);
     return { found: phrases.change[Number(!wantsChange)]!, expected: phrases.change[Number(wantsChange)]!, where: item };
   }
