@@ -3,14 +3,14 @@ import { readTask } from '../../../../../src/lessons/engine/file/read-task.ts';
 import { measurablePart } from '../../../../../src/lessons/engine/practice/measurable.ts';
 import { isTrue } from '../../../../../src/lessons/engine/values.ts';
 
-const VALUES = { pods: [{ name: 'web' }], before: { pods: [{ name: 'old' }] }, printed: { out: '', code: -1 } };
+const VALUES: Record<string, unknown> = { pods: [{ name: 'web' }], before: { pods: [{ name: 'old' }] }, printed: { out: '', code: -1 } };
 
-function checkOf(fields) {
+function checkOf(fields: object) {
   const head = '---\nkind: task\nid: own\ntitle: Own\nminutes: 1\ndomain: storage\n---\n## Task\nDo it.\n';
   return readTask(`${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Done', ...fields })}\n~~~\n\n~~~solution\n- ls\n~~~\n`, 'own.md')
-    .checks[0];
+    .checks[0]!;
 }
-const passes = (fields) => isTrue(measurablePart(checkOf(fields), ['secrets']).when, (name) => VALUES[name]);
+const passes = (fields: object) => isTrue(measurablePart(checkOf(fields), ['secrets']).when, (name) => VALUES[name]);
 
 test.each([
   ['before.secrets.size() == 1', true],
