@@ -1,5 +1,6 @@
 /** Turns the outcomes of a task's checks into points. Pure. */
 import type { Damage, TaskGrade } from '#lab';
+import { fingerprintOf } from '../attempts/fingerprint.ts';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import { COLLATERAL, type Task } from '../file/task.ts';
 import { asStrings } from '../findings/explanation.ts';
@@ -7,9 +8,14 @@ import type { DrillFailure } from './drill-checks.ts';
 import type { CheckDetails } from './explain-check.ts';
 
 export interface Grade extends TaskGrade {
-  /** Why each failed check failed, by check ID. Grades stored by earlier releases have no details. */
+  /** Why a check failed or wasn't tested in full, by check ID. Grades stored by earlier releases have no details. */
   readonly details?: Readonly<Record<string, CheckDetails>>;
+  /** The fingerprint of the task that was graded. Grades stored by earlier releases have none. */
+  readonly fingerprint?: number;
 }
+
+/** Whether a grade comes from the task's current checks. If not, their labels may claim more than it has tested. */
+export const isOfCurrentChecks = (grade: Grade, task: Task): boolean => grade.fingerprint === fingerprintOf(task);
 
 /** Collateral damage costs this share of a task's points, rounded up. */
 const DAMAGE_SHARE = 1 / 3;
@@ -32,6 +38,7 @@ export function gradeOf(
     points: isTrue ? points : 0 - penalty,
     of: points,
     ...(details[id]?.explanation && asStrings(details[id].explanation)),
+    ...(details[id]?.unchecked && { unchecked: details[id].unchecked }),
   });
   const checks = [
     ...task.checks.map(({ id, says, points, penalty }) => graded(id, lineText(says, fill), passed.has(id), points, penalty)),
