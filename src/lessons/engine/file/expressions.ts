@@ -56,7 +56,7 @@ export const readExpression = (text: string, place: Place): CelProgram =>
 /** The identifiers in an expression, outside its strings. With `withFields`, those after a dot count too, as in `before.pods`. */
 export function namesIn(text: string, withFields = false): ReadonlySet<string> {
   const code = text.replace(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, '""');
-  return new Set(code.match(withFields ? /\w+/g : /(?<![.\w])\w+/g));
+  return new Set(code.match(withFields ? /\w+/g : /(?<![.\w]|\.\?)\w+/g));
 }
 
 /** Matches the start of a Go template action, such as `range` or `.metadata`. None of these is valid CEL. */

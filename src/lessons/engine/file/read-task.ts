@@ -189,7 +189,7 @@ export function translateTaskHead<Head extends TaskHead>(task: Head, text: strin
 }
 
 function translatePlain(task: Task, text: string, start: Place): Task {
-  const { head, introduction, steps } = readSections(text, start, { isTask: true });
+  const { head, introduction, steps } = readSections(text, start, { isTask: true, resources: task.resources });
   const section = steps[0]!;
   if (section.hints.length !== task.hints.length || section.why.length > 0 !== task.why.length > 0)
     report(section.place, "the translation doesn't have the same hints and Why as the task");

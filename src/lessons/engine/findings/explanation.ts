@@ -190,18 +190,29 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
 export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck, isViolation }: Finding): boolean =>
   !isViolation && (expected ?? found) !== undefined && (probe ? miss.source === 'printed' && !stuck : true);
 
-/** Returns the Found and Expected texts for a failing check. Pass the `check` from the lesson as translated into `language`. */
-export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {
-  const phrases = inLanguage(FINDING_PHRASES, language);
-  const own = derived(finding, values, phrases);
-  if (!isAuthored(check, finding)) return own;
+function authoredText(template: Template, values: Values, phrases: Phrases): string {
   const partText = (part: Template[number]): string => {
     if (typeof part === 'string') return part;
     const result = valueOf(part, values);
     return shown('value' in result ? result.value : '', phrases);
   };
-  const expected = check.expected?.map(partText).join('') ?? own.expected;
-  return check.found ? { found: check.found.map(partText).join(''), expected } : { ...own, expected };
+  return template.map(partText).join('');
+}
+
+/** Returns the Found and Expected texts for a failing check. Pass the `check` from the lesson as translated into `language`. */
+export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {
+  const phrases = inLanguage(FINDING_PHRASES, language);
+  const own = derived(finding, values, phrases);
+  if (!isAuthored(check, finding)) return own;
+  const expected = check.expected ? authoredText(check.expected, values, phrases) : own.expected;
+  return check.found ? { found: authoredText(check.found, values, phrases), expected } : { ...own, expected };
+}
+
+/** Returns the author's own texts for a failing check in which no single comparison could be blamed. */
+export function authoredExplanation({ probe, found, expected }: Explained, values: Values, language: string): Explanation | undefined {
+  if (probe || !found || !expected) return undefined;
+  const phrases = inLanguage(FINDING_PHRASES, language);
+  return { found: authoredText(found, values, phrases), expected: authoredText(expected, values, phrases) };
 }
 
 /** Flattens an explanation to the two strings that scripts and stored grades get. */

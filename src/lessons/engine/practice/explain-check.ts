@@ -4,7 +4,7 @@ import { inLanguage } from '#texts/bundled.ts';
 import { FINDING_PHRASES } from '#texts/en/findings.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
 import type { Task, TaskCheck } from '../file/task.ts';
-import { explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
+import { authoredExplanation, explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
 import { findingOf, objectOf, type Finding } from '../findings/finding.ts';
 import type { Values } from '../values.ts';
 import type { DrillMiss } from './drill-checks.ts';
@@ -52,7 +52,8 @@ export function explainCheck(check: TaskCheck, task: Task, values: Values, langu
       ? { miss: { ...first.probeMiss, expected: undefined }, isMistake: false }
       : first;
   const hasFault = task.domain === 'troubleshooting';
-  if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return { isWrongSetting: false };
+  if (!finding) return { explanation: authoredExplanation(check, values, language), isWrongSetting: false };
+  if (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task)) return { isWrongSetting: false };
   const explanation = explanationOf({ ...finding, stuck: hasFault ? undefined : finding.stuck }, check, values, language);
   return { explanation, isWrongSetting: isWrongSetting(finding) };
 }

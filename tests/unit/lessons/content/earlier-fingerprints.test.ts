@@ -4,6 +4,7 @@ import { allSteps, lessonOf, taskOf, type Lesson, type Task } from '#lessons';
 import { UNVERSIONED } from '#releases';
 import { EARLIER_FINGERPRINTS } from '../../../../src/lessons/content/earlier-fingerprints.ts';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
+import graded from '../../../fixtures/old-data/1.1.0-fingerprints.json';
 import chapter from '../../../fixtures/old-data/1.0.0-fingerprints.json';
 import later from '../../../fixtures/old-data/0.5.0-fingerprints.json';
 import earlier from '../../../fixtures/old-data/0.4.0-fingerprints.json';
@@ -65,6 +66,7 @@ describe.each([
   ['lessons', '0.5.0', later],
   ['tasks', '0.5.0', later],
   ['lessons', '1.0.0', { ...chapter, tasks: {} }],
+  ['tasks', '1.1.0', { ...graded, lessons: {} }],
 ] as const)('the %s of %s', (kind, _version, released) => {
   const read = kind === 'lessons' ? lessonOf : taskOf;
   const files: Readonly<Record<string, readonly ReleasedVariant[]>> = released[kind];
