@@ -12,6 +12,7 @@ export { LAB_PATH, watchCourse } from './preview/watch-course.ts';
 export { withoutScenarios, withScenarios } from './scenarios/publish.ts';
 export { textsWithPrefix } from './settings/texts-file.ts';
 export { singleFileWithCourse, siteWithCourse } from './site/add-course.ts';
+export { askWhatToPublish } from './site/question.ts';
 export { readContent, withoutContent } from './site/read-content.ts';
 export { amountOf, buildWarnings, describeCourse } from './site/report.ts';
 export { readTeacherFiles } from './site/teacher-files.ts';

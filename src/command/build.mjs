@@ -3,6 +3,7 @@
 import { join, resolve } from 'node:path';
 import {
   amountOf,
+  askWhatToPublish,
   buildWarnings,
   CourseError,
   inLabFolder,
@@ -67,6 +68,19 @@ async function scormFiles(site, course, steps) {
   return Object.fromEntries(packages.map(([name, files]) => [name, zipOf(files)]));
 }
 
+/**
+ * Reads the course. Outside a checkout, it first asks about the files that nothing chose, if someone is there to answer.
+ * @type {(place: ReturnType<typeof locateCourse>, isVerbose: boolean) => ReturnType<typeof readCourse>}
+ */
+async function readChosen(place, isVerbose) {
+  const course = await readCourse(...place);
+  const { stdin, stdout, env } = process;
+  // Some CI systems give their jobs a terminal.
+  if (course.isCheckout || course.undecided.length === 0 || !stdin.isTTY || !stdout.isTTY || env['CI']) return course;
+  await askWhatToPublish(course, isVerbose, stdin, stdout);
+  return readCourse(...place);
+}
+
 /** @type {import('./main.mjs').Command} */
 export async function build(args, lab) {
   const { values, positionals } = readArguments(args, OPTIONS, 1);
@@ -77,7 +91,7 @@ export async function build(args, lab) {
   if (values.pages && withoutPages)
     throw new UsageError(`--pages works with the formats site and zip. Build ${withoutPages} without it, since that holds only the lab.`);
 
-  const read = await readCourse(...locateCourse(positionals[0], { ...values, isBuild: true }));
+  const read = await readChosen(locateCourse(positionals[0], { ...values, purpose: 'build' }), values.verbose ?? false);
   const found = values.pages ? withScenarios(read) : withoutScenarios(read);
   const { problems, warnings, steps, unreadable } = await readContent(found);
   if (problems.length > 0) throw new CourseError(problems);
@@ -95,9 +109,7 @@ export async function build(args, lab) {
   warnings.push(...(pages?.warnings ?? []));
   const teacherFiles =
     formats.includes('zip') || formats.includes('scorm')
-      ? readTeacherFiles(join(out, labFolder), course.scan, values.tracked ?? (Boolean(values.pages) && found.isCheckout), (warning) =>
-          warnings.push(warning),
-        )
+      ? readTeacherFiles(join(out, labFolder), course, values.tracked ?? false, (warning) => warnings.push(warning))
       : undefined;
   const packed = { ...site, ...teacherFiles?.files };
   /** @type {Record<string, SiteFiles>} */

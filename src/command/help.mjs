@@ -36,7 +36,7 @@ Commands for course authors, each with its own --help:
 const courseOptions = `FOLDER has the course and its optional course.yaml (default: the current folder).
 
 Options:
-  --tracked              use only files that Git tracks
+  --tracked              use only files that Git tracks, whatever course.yaml names
   --files DIR            the folder whose contents go into the learner's home directory,
                          relative to FOLDER (default: "files" in course.yaml, or FOLDER)
   --id ID                the name of the course's stored cluster (default: "id" in
@@ -44,13 +44,16 @@ Options:
 
 const build = `Build a lab with your course's files, lessons and tasks, and print what it publishes.
 
+In a Git checkout, it publishes what Git tracks and what course.yaml names. Elsewhere, it publishes
+what course.yaml names and what the home page leads to, asks once about the other files, and saves
+your answer in course.yaml. Without a terminal, it leaves them out. Drafts always stay out.
+
 Usage:
-  tabernetes build [FOLDER] --pages                          a whole site, from your Markdown
-  tabernetes build [FOLDER] --tracked --out docs/tabernetes  the lab, for your site generator
+  tabernetes build [FOLDER] --pages                a whole site, from your Markdown
+  tabernetes build [FOLDER] --out docs/tabernetes  the lab, for your site generator
 
 ${courseOptions}
-  --pages                publish the Markdown pages too, with the lab in tabernetes/; in a
-                         checkout, it implies --tracked, except for what course.yaml names
+  --pages                publish the Markdown pages too, with the lab in tabernetes/
   --out DIR              where to write (default: tabernetes-out); other files there are kept
   --format LIST          any of site, zip, scorm and single, with commas (default: site);
                          --pages works with site and zip
@@ -58,7 +61,8 @@ ${courseOptions}
   --no-remote-downloads  turn off the lab's downloads from GitHub
   -h, --help`;
 
-const dev = `Preview a course's pages, lessons and tasks, and reload when you save. It writes no files.
+const dev = `Preview a course's pages, lessons and tasks, and reload when you save. It marks what a build
+won't publish, and writes no files.
 
 Usage:
   tabernetes dev [FOLDER]

@@ -10,6 +10,7 @@ import { CourseError } from '../folder/course-error.ts';
 import { siteDownloadWarnings } from '../folder/mappings.ts';
 import { readCourse, type FolderCourse } from '../folder/read-course.ts';
 import { expandWildcards } from '../folder/wildcards.ts';
+import { unpublishedLines } from '../site/lists.ts';
 import { figuresOf } from '../site/read-content.ts';
 import { clusterStarter } from './cluster.ts';
 import { CourseCheck } from './course-check.ts';
@@ -26,7 +27,7 @@ Usage:
 
 Options:
   --files DIR  the folder whose contents go into the home directory, as for "build"
-  --tracked    use only files that Git tracks
+  --tracked    use only files that Git tracks, whatever course.yaml names
   --fresh      give each page a new cluster, instead of the previous page's
   --strict     also fail after a warning
   --verbose    print each command with its output
@@ -80,10 +81,11 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   const report = new Report(folder, values.verbose ?? false, print);
   let hasFigure = false;
   try {
-    const course = await readCourse(folder, { files: values.files, tracked: values.tracked });
+    const course = await readCourse(folder, { files: values.files, tracked: values.tracked, purpose: 'check' });
     hasFigure = course.embeds.hasFigure;
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
     if (names.length === 0) reportWarnings(course, report);
+    for (const line of unpublishedLines(course)) print(`A build leaves out ${line}.`);
     for (const file of selectFiles(course, names, figuresOf(course))) {
       await check.check(file);
       if (values.fresh) check.closeCluster();

@@ -12,7 +12,7 @@ import { readAllowed, whyMissing, type Scan } from './scan.ts';
 
 export function isDraft(text: string): boolean {
   const head = /^\+\+\+\n[^]*?\n\+\+\+/.exec(text)?.[0] ?? frontMatterOf(text);
-  return /^draft *[:=] *true\b/im.test(head);
+  return /^["']?draft["']? *[:=] *["']?(true|yes|on)\b/im.test(head);
 }
 
 /** The fields `id`, `title` and `kind` aren't enough to identify a lesson, because site generators use them too. */
@@ -44,7 +44,7 @@ const hasUsualFrontMatter = (bytes: Buffer): boolean =>
   encodingOf(bytes) === 'utf-16le' || /^\s*--- *\r?\n[^]*?\n--- *\r?(\n|$)/.test(String(bytes));
 
 /** Returns the path of the file that a translation belongs to: `intro.de.md` gives `intro.md`. */
-export const originalOf = (path: string): string => path.replace(/\.[a-z]{2,3}(-[A-Za-z0-9]{2,8})*(?=\.md$)/, '');
+export const originalOf = (path: string): string => path.replace(/\.[a-z]{2,3}(-[A-Za-z0-9]{2,8})*(?=\.(mdx?|markdown|html?)$)/, '');
 
 /** Returns a sort key with zero-padded numbers, so that `2-pods.md` sorts before `10-jobs.md`. */
 export const naturalKey = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
@@ -108,7 +108,9 @@ export function findContent(root: string, scan: Scan, listed: readonly string[] 
     .sort((one, other) => one.number - other.number || (naturalKey(one.path) < naturalKey(other.path) ? -1 : 1));
   // A lesson beside the built lab is opened by its URL, and doesn't change what the course assigns.
   const besideLab = found.filter(({ path }) => !listed && scan.sharedOutputs.some((out) => path.startsWith(out)));
-  const chosen = new Set(listed ?? found.filter((file) => !besideLab.includes(file)).map(({ path }) => path));
+  const withheld = new Set(markdown.filter(isWithheld).map(({ path }) => path));
+  const named = listed ?? found.filter((file) => !besideLab.includes(file)).map(({ path }) => path);
+  const chosen = new Set(named.filter((path) => scan.files.has(path) && !withheld.has(path)));
   const files = new Map<string, Uint8Array>();
   const published = new Set([...chosen, ...embeds.files.map(({ path }) => path)]);
   for (const path of scan.files.keys()) {

@@ -8,6 +8,8 @@ import { optionalText, pathInside, realPath } from './paths.ts';
 interface Checkout {
   readonly root: string;
   readonly gitFolder: string;
+  /** Each worktree has its own. */
+  readonly indexFolder: string;
 }
 
 export function findCheckout(folder: string): Checkout | undefined {
@@ -15,7 +17,7 @@ export function findCheckout(folder: string): Checkout | undefined {
   if (!existsSync(dotGit)) return dirname(folder) === folder ? undefined : findCheckout(dirname(folder));
   // In a worktree or a submodule, .git is a file that names the real folder.
   const own = resolve(folder, /^gitdir: (.+)/.exec(optionalText(dotGit))?.[1] ?? '.git');
-  return { root: folder, gitFolder: resolve(own, optionalText(join(own, 'commondir')).trim()) };
+  return { root: folder, indexFolder: own, gitFolder: resolve(own, optionalText(join(own, 'commondir')).trim()) };
 }
 
 function configValue(file: string, section: string, key: string): string | undefined {

@@ -1,14 +1,15 @@
 /**
- * Takes what an author hid out of a scan: scenarios that structure.json doesn't list, Jekyll's drafts, editors' backups and archives of
+ * Takes what an author hid out of a scan: scenarios that structure.json doesn't list, drafts, editors' backups and archives of
  * the lab's results. hidden-uses.ts puts back those that the published course uses.
  */
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { frontMatterOf } from '../pages/front-matter.ts';
-import { kindOf, originalOf } from './content.ts';
+import { isDraft, kindOf, originalOf } from './content.ts';
+import { draftIndexesIn } from './drafts.ts';
 import { whyFileGenerated } from './generated.ts';
 import { ANSWERS, matcherOf } from './home.ts';
-import { foldersAbove, isMarkdown, pathInside, textOf } from './paths.ts';
+import { foldersAbove, isMarkdown, isPage, pathInside, textOf } from './paths.ts';
 import { DRAFT, FILE_BYTES_MAX, leaveOut, type FoundFile, type Hiding, type Scan } from './scan.ts';
 import { hasResultsInside, isZip } from './secrets.ts';
 
@@ -56,14 +57,17 @@ function startOf(source: string): Buffer {
 function whyContentHidden(path: string, { source, sizeBytes }: FoundFile): string | undefined {
   if (sizeBytes > FILE_BYTES_MAX) return undefined;
   if (isBackup(path) && /\.md\b/i.test(path) && kindOf(textOf(readFileSync(source)))) return ANSWERS;
-  if (/\.(mdx?|markdown|html?)$/i.test(path)) return UNPUBLISHED.test(frontMatterOf(textOf(readFileSync(source)))) ? DRAFT : undefined;
+  if (isPage(path)) {
+    const text = textOf(readFileSync(source));
+    return isDraft(text) || UNPUBLISHED.test(frontMatterOf(text)) ? DRAFT : undefined;
+  }
   if (!isZip(startOf(source))) return undefined;
   const bytes = readFileSync(source);
   return !whyFileGenerated(path, bytes) && hasResultsInside(bytes) ? RESULTS_ARCHIVE : undefined;
 }
 
 /** The scan's own folder never counts as hidden, because the author named it. */
-function hidingByPath(root: string, path: string, scenarioFolders: ScenarioFolders): Hiding | undefined {
+function hidingByPath(root: string, path: string, scenarioFolders: ScenarioFolders, draftFolders: ReadonlySet<string>): Hiding | undefined {
   if (isBackup(path)) return { reason: BACKUP, top: path };
   const above = foldersAbove(path).slice(0, -1);
   let unlisted: Hiding | undefined;
@@ -72,25 +76,24 @@ function hidingByPath(root: string, path: string, scenarioFolders: ScenarioFolde
     if (reason === undefined) break;
     unlisted = { reason: unlisted?.reason ?? reason, top: folder };
   }
-  const drafts = above.find((folder) => posix.basename(folder) === '_drafts');
+  const drafts = above.find((folder) => posix.basename(folder) === '_drafts' || draftFolders.has(folder));
   return unlisted ?? (drafts === undefined ? undefined : { reason: DRAFT, top: drafts });
 }
 
-function hidingOf(root: string, path: string, file: FoundFile, { scenarioFolders }: HidingRules): Hiding | undefined {
-  const byPath = hidingByPath(root, path, scenarioFolders);
-  const byContent = whyContentHidden(path, file);
+function hidingOf(root: string, path: string, file: FoundFile, byContent: string | undefined, scenarioFolders: ScenarioFolders, draftFolders: ReadonlySet<string>): Hiding | undefined {
+  const byPath = hidingByPath(root, path, scenarioFolders, draftFolders);
   if (byContent && (!byPath || byContent !== DRAFT)) return { reason: byContent, top: path };
   const target = pathInside(root, file.source) ?? path;
   if (byPath || target === path) return byPath;
   // A symbolic link is hidden with its target, unless it's among the scenarios that are shown.
-  const ofTarget = hidingByPath(root, target, scenarioFolders);
+  const ofTarget = hidingByPath(root, target, scenarioFolders, draftFolders);
   const isAmongShown = foldersAbove(path).some((folder) => folder !== '.' && scenarioFolders.has(join(root, folder)));
-  if (!ofTarget || (isAmongShown && ofTarget.reason !== BACKUP)) return undefined;
+  if (!ofTarget || (isAmongShown && ofTarget.reason !== BACKUP && ofTarget.reason !== DRAFT)) return undefined;
   return { reason: ofTarget.reason, top: path };
 }
 
 /** Whether course.yaml asks for a hidden file. A pattern has to name what is hidden, so `labs` or `*.md` doesn't publish a draft. */
-function isAskedFor(full: string, { reason, top }: Hiding, { include, filesFolder, pages }: HidingRules): boolean {
+export function isAskedFor(full: string, { reason, top }: Hiding, { include, filesFolder, pages }: HidingRules): boolean {
   const isPage = reason === UNLISTED_FOLDER && isMarkdown(full);
   if (isPage && pages.some((entry) => pathInside(entry, full) !== undefined)) return true;
   const naming = include.filter((pattern) => pattern.split('/').includes(posix.basename(top)) || isBackup(pattern));
@@ -98,23 +101,30 @@ function isAskedFor(full: string, { reason, top }: Hiding, { include, filesFolde
   return naming.length > 0 && inFiles !== undefined && matcherOf(naming)(inFiles);
 }
 
-/** Returns the lesson or task that a file translates, which decides whether both are hidden. */
-function translatedIn({ files }: Scan, path: string): string | undefined {
+/** Whether a file translates a lesson or task, which then decides whether both are hidden. */
+function translatesContent({ files }: Scan, path: string): boolean {
   const original = originalOf(path) === path ? undefined : files.get(originalOf(path));
-  const isContent = original && original.sizeBytes <= FILE_BYTES_MAX && kindOf(textOf(readFileSync(original.source)));
-  return isContent ? originalOf(path) : undefined;
+  return original !== undefined && original.sizeBytes <= FILE_BYTES_MAX && kindOf(textOf(readFileSync(original.source))) !== undefined;
 }
 
 export function dropHidden(scan: Scan, root: string, rules: HidingRules): void {
   const found = [...scan.files].map(([path, file]) => {
-    const deciding = translatedIn(scan, path) ?? path;
+    const deciding = translatesContent(scan, path) ? originalOf(path) : path;
     return { path, file, deciding, isListed: file.isListed || scan.files.get(deciding)!.isListed };
   });
-  const hidings = new Map(found.map(({ path, file }) => [path, hidingOf(root, path, file, rules)]));
+  const byContent = new Map(found.map(({ path, file }) => [path, whyContentHidden(path, file)]));
+  const draftIndexes = draftIndexesIn(scan, (path) => byContent.get(path) === DRAFT);
+  for (const path of draftIndexes) byContent.set(path, DRAFT);
+  const draftFolders = new Set(draftIndexes.map((path) => posix.dirname(path)));
+  const hidings = new Map(
+    found.map(({ path, file }) => [path, hidingOf(root, path, file, byContent.get(path), rules.scenarioFolders, draftFolders)]),
+  );
   for (const { path, file, deciding, isListed } of found) {
-    const hiding = hidings.get(deciding) ?? hidings.get(path);
+    const ofOriginal = byContent.get(originalOf(path)) === DRAFT ? { reason: DRAFT, top: path } : undefined;
+    const hiding = hidings.get(deciding) ?? hidings.get(path) ?? ofOriginal;
     if (!hiding) continue;
-    const isKept = isListed || isAskedFor(join(root, deciding), hiding, rules);
+    // A draft may be listed under `content` already.
+    const isKept = (isListed && hiding.reason !== DRAFT) || isAskedFor(join(root, deciding), hiding, rules);
     if (!isKept) {
       leaveOut(scan, path, hiding.reason);
       scan.hidden.set(path, { ...file, hiding });

@@ -8,8 +8,8 @@ import { isDraft } from './content.ts';
 import { BACKUP, UNLISTED_FOLDER } from './hidden-files.ts';
 import { linksIn } from './media.ts';
 import { commandWordsIn, isKustomization, kustomizationWords, scriptWords } from './named-files.ts';
-import { foldersAbove, isMarkdown, pathInside, relativePath, textOf } from './paths.ts';
-import { DRAFT, readAllowed, type Hiding, type Scan } from './scan.ts';
+import { foldersAbove, isMarkdown, isPage, pathInside, relativePath, textOf } from './paths.ts';
+import { DRAFT, FOR_DRAFT, readAllowed, type Hiding, type Scan } from './scan.ts';
 import { matchesName } from './wildcards.ts';
 
 const SCENARIO_FILE = /"(?:file|text|intro|finish|background|foreground|verify|courseData|code)"\s*:\s*"([^"\n]+)"/g;
@@ -40,7 +40,7 @@ function usesIn(scan: Scan, path: string): Use[] {
   const { source, hiding } = scan.files.get(path)!;
   const uses = (kind: Use['kind'], words: readonly string[]): Use[] =>
     words.map((word, at) => ({ kind: words[at - 1] === 'cd' ? 'cd' : kind, word: posix.normalize(word), folder: dirname(source) }));
-  if (!isMarkdown(path) && !isScenarioIndex(path) && !isKustomization(path)) return uses('command', scriptWords(scan, path) ?? []);
+  if (!isMarkdown(path) && !isScenarioIndex(path) && !isKustomization(path)) return uses('command', scriptWords(scan, path));
   const bytes = readAllowed(scan, path);
   if (!bytes) return [];
   if (isKustomization(path)) return uses('command', kustomizationWords(bytes));
@@ -128,15 +128,22 @@ function indexed<Item>(items: readonly Item[], keyOf: (item: Item) => string): M
   return index;
 }
 
-function restore(scan: Scan, path: string, isPage = false): void {
-  const { hiding, ...file } = scan.hidden.get(path)!;
+/** Only a command that spells out its path publishes a draft, and only as a file. */
+function staysOut(scan: Scan, path: string, { kind, word }: Use): boolean {
+  const isDraftPage = scan.hidden.get(path)!.hiding.reason === DRAFT && (isPage(path) || isScenarioIndex(path));
+  return isDraftPage && (kind !== 'command' || posix.basename(word) !== posix.basename(path) || isScenarioIndex(path));
+}
+
+function restore(scan: Scan, path: string, isPreview: boolean, isShown = false): void {
+  const { hiding, whyUnchosen, ...found } = scan.hidden.get(path)!;
+  const file = isPreview ? { ...found, whyUnpublished: isShown ? whyUnchosen : hiding.reason } : found;
   scan.hidden.delete(path);
   scan.leftOut.delete(path);
-  scan.files.set(path, isPage ? file : { ...file, hiding });
+  scan.files.set(path, isShown ? file : { ...file, hiding });
 }
 
 /** `course` is the scan of the course's own folder, if `scan` is another one. */
-export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = false): void {
+export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = false, isPreview = false): void {
   if (scan.hidden.size === 0) return;
   const shown = new Set([...scan.files.keys()].flatMap((path) => [path, ...foldersAbove(path).slice(0, -1)]));
   const byTopName = indexed([...scan.hidden.keys()], (path) => posix.basename(scan.hidden.get(path)!.hiding.top));
@@ -162,16 +169,17 @@ export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = 
     if (use.kind !== 'link') for (const { owner, path } of byName.get(posix.basename(use.word)) ?? []) follow(owner, path);
     const meant = filesMeant(use, search);
     for (const path of meant.length > 0 ? meant : onlyMatches(use, search)) {
-      const isPage = isMarkdown(path) && use.kind === 'link';
-      restore(scan, path, isPage);
-      if (isPage || !isMarkdown(path) || use.kind === 'scenario') follow(scan, path);
+      if (staysOut(scan, path, use) || (!isPreview && scan.hidden.get(path)!.whyUnchosen)) continue;
+      const isShown = isMarkdown(path) && use.kind === 'link';
+      restore(scan, path, isPreview, isShown);
+      if (isShown || !isMarkdown(path) || use.kind === 'scenario') follow(scan, path);
     }
   }
 }
 
 /** Puts back the drafts and the pages beside unlisted scenarios, with their files, so that the author can preview and check them. */
 export function restoreForPreview(scan: Scan, root: string, course?: Scan, isMapped = false): void {
-  const previewed = [...scan.hidden].filter(([, { hiding }]) => hiding.reason === DRAFT || hiding.reason === UNLISTED_FOLDER);
-  for (const [path] of previewed) restore(scan, path);
-  if (previewed.length > 0) restoreUsed(scan, root, course, isMapped);
+  const previewed = [...scan.hidden].filter(([, { hiding }]) => [DRAFT, FOR_DRAFT, UNLISTED_FOLDER].includes(hiding.reason));
+  for (const [path] of previewed) restore(scan, path, true);
+  restoreUsed(scan, root, course, isMapped, true);
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the files that `repositories` and `downloads` in course.yaml map URLs to. They're often copies that no Git tracks, so `--tracked`
- * applies only to a folder that has tracked files. The other rules for the home directory always do.
+ * Reads the files that `repositories` and `downloads` in course.yaml map URLs to. They're often copies that no Git tracks, so Git decides
+ * only in a folder that has tracked files. The other rules for the home directory always do.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
@@ -10,7 +10,8 @@ import type { Problem } from '#lessons';
 import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
 import type { MappedUrl } from '../settings/mapped-urls.ts';
 import { chartRepositoryOf } from './chart-repository.ts';
-import type { Content } from './content.ts';
+import { answerFor, isRefused, REFUSED, type Chooser } from './choice.ts';
+import { isDraft, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { OWN_OUTPUT } from './generated.ts';
 import { ANSWERS, executablesIn, matcherOf, sizeText, UNUSED_MEDIA, whyAnswers } from './home.ts';
@@ -18,9 +19,9 @@ import { hashOf } from './identity.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
 import { keepUsed, mentionsIn, type Mentions } from './named-files.ts';
 import { labFolderIn } from './output-folder.ts';
-import { isAtOrIn, isFolder, pathInside, realPath } from './paths.ts';
+import { isAtOrIn, isFolder, isPage, optionalText, pathInside, realPath, relativePath } from './paths.ts';
 import { whyPrivate } from './private-files.ts';
-import { hiddenPagesOf, leaveOut, readAllowed, scanFolder, type Scan, type ScanOptions } from './scan.ts';
+import { DRAFT, hiddenPagesOf, leaveOut, readAllowed, scanFolder, type Scan, type ScanOptions } from './scan.ts';
 import { UNTRACKED } from './tracking.ts';
 
 const MAPPED = `mapped in ${COURSE_FILE}`;
@@ -41,13 +42,8 @@ export interface MappedSource extends MappedUrl {
   readonly warnings: readonly Problem[];
 }
 
-export interface Place extends Pick<ScanOptions, 'out' | 'onFolder' | 'tracking'> {
-  readonly folder: string;
-  readonly filesFolder: string;
-  readonly file: CourseFile;
-  /** Whether `--tracked` or `--pages` is given. */
-  readonly isTrackedOnly: boolean;
-  readonly isBuild: boolean;
+export interface Place extends Chooser, Pick<ScanOptions, 'out' | 'onFolder' | 'tracking'> {
+  readonly purpose: 'build' | 'check' | 'preview';
 }
 
 interface Context extends Place {
@@ -58,24 +54,25 @@ interface Context extends Place {
 }
 
 /** Leaves out the untracked files of the mapped folder `top` if it has tracked ones. A hidden file, such as `.gitkeep`, doesn't decide that. */
-function preferTracked(scan: Scan, top: string): void {
+function preferTracked(scan: Scan, top: string, isChosen: (path: string) => boolean): void {
   const inside = [...scan.files].filter(([path]) => isAtOrIn(path, top));
   if (!inside.some(([path, { isTracked }]) => isTracked && !posix.basename(path).startsWith('.'))) return;
-  for (const [path, { isTracked, isListed }] of inside) if (!isTracked && !isListed) leaveOut(scan, path, UNTRACKED);
+  for (const [path, { isTracked, isListed }] of inside) if (!isTracked && !isListed && !isChosen(path)) leaveOut(scan, path, UNTRACKED);
 }
 
 /**
- * Takes the mapped files out of a scan of `root`, so that they become neither pages nor files in the home directory. Returns those that
- * stay, because course.yaml names them. A mapped folder that holds the course itself hides nothing.
+ * Takes the mapped files out of a scan of `root`, so that they become neither pages nor files in the home directory. Those that course.yaml
+ * names stay. A mapped folder that holds the course itself hides nothing.
  */
-export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file, isTrackedOnly }: Place): Set<string> {
+export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file }: Place): void {
   const isIncluded = matcherOf(file.files.include.filter((pattern) => pattern !== '.'));
   const kept = new Set<string>();
+  const isChosen = (path: string): boolean => answerFor(file, relativePath(folder, join(root, path))) === true;
   for (const mapped of file.mappedUrls) {
     const top = pathInside(root, join(folder, mapped.path));
     if (!top || pathInside(join(folder, mapped.path), filesFolder) !== undefined) continue;
     const isInside = (path: string): boolean => isAtOrIn(path, top);
-    if (isTrackedOnly) preferTracked(scan, top);
+    preferTracked(scan, top, isChosen);
     for (const path of scan.leftOut.keys()) if (isInside(path)) scan.leftOut.delete(path);
     for (const [path, { isListed }] of scan.files) {
       if (!isInside(path)) continue;
@@ -85,7 +82,6 @@ export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file
     }
     if (![...kept].some(isInside)) scan.leftOut.set(isFolder(join(root, top)) ? `${top}/` : top, MAPPED);
   }
-  return kept;
 }
 
 function requireUsable({ folder, out }: Context, { field, path }: MappedUrl): void {
@@ -112,10 +108,13 @@ function scanMapped(context: Context, full: string, root: string): Scan {
     onFolder?.(root);
     const facts = { isListed: listed.has(basename(full)), isTracked: tracking.isTracked(full) };
     const found = { source: full, sizeBytes: statSync(full).size, isExecutable: false, ...facts, isUsed: facts.isTracked };
-    return { files: new Map([[basename(full), found]]), leftOut: new Map(), hidden: new Map(), sharedOutputs: [], tracking };
+    const scan: Scan = { files: new Map([[basename(full), found]]), leftOut: new Map(), hidden: new Map(), unchosen: new Map(), sharedOutputs: [], tracking };
+    if (isRefused(context, relativePath(folder, full), found)) leaveOut(scan, basename(full), REFUSED);
+    else if (isPage(full) && !found.isListed && !found.isTracked && isDraft(optionalText(full))) leaveOut(scan, basename(full), DRAFT);
+    return scan;
   }
   const scan = scanFolder(root, { top: folder, listed, tracking, out, onFolder });
-  if (context.isTrackedOnly) preferTracked(scan, '.');
+  preferTracked(scan, '.', (path) => answerFor(file, relativePath(folder, join(root, path))) === true);
   context.dropExcluded(scan, root);
   keepUsed(scan, root, [...mentionsIn(scan), ...context.mentions], true);
   return scan;

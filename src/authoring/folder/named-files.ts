@@ -21,8 +21,7 @@ export interface Mentions {
   readonly isOnlyTracked?: boolean;
 }
 
-function commandsIn(text: string): string[] {
-  if (isDraft(text)) return [];
+export function commandsIn(text: string): string[] {
   const shown = readPage(text).blocks.flatMap(({ commands }) => commands.map((command) => command.text));
   if (!kindOf(text)) return shown;
   const played = codeInMarkdown(text).filter(({ info = '' }) => /^(solution|trick|setup|checks)\b/.test(info));
@@ -31,14 +30,14 @@ function commandsIn(text: string): string[] {
 }
 
 /** Splits a line into its commands, without what `kubectl exec` and its like run in a container. */
-const localCommandsIn = (line: string): string[] =>
+export const localCommandsIn = (line: string): string[] =>
   line
     .replaceAll('\\\n', ' ')
     .replace(/ -- (?:'[^']*'|"[^"]*"|[^;&|<'"\n])*/g, ' ')
     .split(/[;&|\n]|\$\(/);
 
 /** Returns the words that may be paths. A plain word, as in `kubectl get secret credentials`, counts only where a file is expected. */
-function pathsIn(command: string): string[] {
+export function pathsIn(command: string): string[] {
   const quoted = Array.from(command.matchAll(/"([^"\n]*)"|'([^'\n]*)'/g), ([, double, single]) => double ?? single!);
   const words = command.replace(/\$\{\w+:-([^}]{0,200})\}/g, '$1').split(/[\s"'`=@,;&|<>()[\]]+/);
   const readsFiles = /^[\s'"-]*(cd|cat|cp|less|head|tail|source|\.|base64|vim?|nano) /.test(command);
@@ -63,10 +62,10 @@ function filesMeant(word: string, namesakes: readonly string[], folders: readonl
 }
 
 const wordsOf = (commands: readonly string[]): string[] => commands.flatMap(localCommandsIn).flatMap(pathsIn);
-const withoutComments = (bytes: Buffer): string => textOf(bytes).replace(/(?<!\S)#.*/g, '');
+export const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, '');
 
 export const isKustomization = (path: string): boolean => /(^|\/)(kustomization\.ya?ml|Kustomization)$/.test(path);
-export const kustomizationWords = (bytes: Buffer): string[] => pathsIn(withoutComments(bytes));
+export const kustomizationWords = (bytes: Buffer): string[] => pathsIn(withoutComments(textOf(bytes)));
 export const commandWordsIn = (markdown: string): string[] => wordsOf(commandsIn(markdown));
 
 /** Returns what the pages, lessons, tasks, kustomizations and scenarios of a scan name. */
@@ -83,7 +82,8 @@ export function mentionsIn(scan: Scan): Mentions[] {
       return [{ words: names.flatMap((name) => [`/${name}`, `/assets/${name}`]), folder, isOnlyTracked: true }];
     }
     if (!isMarkdown(path)) return [{ words: kustomizationWords(bytes), folder }];
-    const pictures = isDraft(text) ? [] : linksIn(text).filter(({ target }) => isMedia(target));
+    if (isDraft(text)) return [];
+    const pictures = linksIn(text).filter(({ target }) => isMedia(target));
     return [
       { words: commandWordsIn(text), folder },
       { words: pictures.map(({ target }) => target), folder, isOnlyTracked: true },
@@ -100,13 +100,14 @@ function filesMatching(word: string, paths: readonly string[], folders: readonly
   });
 }
 
-/** Returns what a script names. A file without an extension may be sourced. */
-export function scriptWords(scan: Scan, path: string): string[] | undefined {
+/** Returns a script's commands. A file without an extension may be sourced. */
+export function scriptText(scan: Scan, path: string): string | undefined {
   const { sizeBytes } = scan.files.get(path)!;
   const bytes = sizeBytes <= SCRIPT_BYTES_MAX && readAllowed(scan, path);
-  if (!bytes || !(isScript(path, bytes) || posix.extname(path) === '')) return undefined;
-  return wordsOf([withoutComments(bytes)]);
+  return bytes && (isScript(path, bytes) || posix.extname(path) === '') ? withoutComments(textOf(bytes)) : undefined;
 }
+
+export const scriptWords = (scan: Scan, path: string): string[] => wordsOf([scriptText(scan, path) ?? '']);
 
 /**
  * Marks the files under `root` that `mentions` name, directly or through scripts, and leaves out the hidden and ignored ones that aren't
@@ -131,8 +132,7 @@ export function keepUsed(scan: Scan, root: string, mentions: readonly Mentions[]
         const file = scan.files.get(path)!;
         if (file.isUsed || (!file.isTracked && (isOnlyTracked || isMapped))) continue;
         scan.files.set(path, { ...file, isUsed: true });
-        const named = scriptWords(scan, path);
-        if (named) queue.push({ words: named, folder: dirname(file.source), callerFolders: folders });
+        queue.push({ words: scriptWords(scan, path), folder: dirname(file.source), callerFolders: folders });
       }
     }
   }

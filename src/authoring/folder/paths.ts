@@ -35,3 +35,9 @@ export const isScript = (path: string, bytes: Buffer): boolean =>
   (/\.(sh|bash|env)$/i.test(path) || bytes.toString('latin1', 0, 2) === '#!') && !bytes.includes(0);
 
 export const isMarkdown = (path: string): boolean => /\.md$/i.test(path);
+
+/** Whether a site generator would make a page of a file. The lab's own sites have only Markdown. */
+export const isPage = (path: string): boolean => /\.(mdx?|markdown|html?)$/i.test(path);
+
+/** Whether a page stands for its folder. */
+export const isIndex = (path: string): boolean => /(^|\/)(readme|_?index)\.\w+$/i.test(path) && isPage(path);

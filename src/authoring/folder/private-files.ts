@@ -3,15 +3,14 @@
  * files, so most count only if Git doesn't track the file.
  */
 import { basename } from 'node:path';
-import { isDraft } from './content.ts';
-import { isMarkdown, textOf } from './paths.ts';
-import { DRAFT, type Scan } from './scan.ts';
+import { isMarkdown } from './paths.ts';
+import type { Scan } from './scan.ts';
 import { asciiOf, LAB_RESULTS } from './secrets.ts';
 
 const LOOKS_PRIVATE = 'untracked, and looks private';
 const ENCRYPTED = 'encrypted in Git';
 export const IN_OUTPUT = 'untracked, and in the output folder';
-export const PRIVATE_REASONS: readonly string[] = [LOOKS_PRIVATE, ENCRYPTED, DRAFT, IN_OUTPUT, LAB_RESULTS];
+export const PRIVATE_REASONS: readonly string[] = [LOOKS_PRIVATE, ENCRYPTED, IN_OUTPUT, LAB_RESULTS];
 
 const TEMPLATE_NAME = /(^|[._-])(example|sample|template|dist)(\.\w+)?$/i;
 const PRIVATE_NAMES = [
@@ -51,7 +50,6 @@ export function whyPrivate(
   const isSuspect = !isTracked && looksPrivate(source, bytes);
   if (isUsed && isSuspect) onNamed?.(path);
   if (isUsed) return undefined;
-  if (/\.mdx?$/i.test(source) && isDraft(textOf(bytes))) return DRAFT;
   if (isTracked || isMarkdown(source)) return undefined;
   if (isSuspect) return LOOKS_PRIVATE;
   return sharedOutputs.some((out) => path.startsWith(out)) ? IN_OUTPUT : undefined;

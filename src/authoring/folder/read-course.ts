@@ -1,39 +1,43 @@
 /** Reads an author's folder as a course. The caller validates the contents of lessons and tasks. */
 import { existsSync } from 'node:fs';
-import { join, posix, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { AuthorCourse, CourseFiles, CoursePart } from '#course';
 import type { Problem } from '#lessons';
-import { findScenarios, scenarioFoldersIn, type FoundScenarios } from '../scenarios/find-scenarios.ts';
+import { findScenarios, type FoundScenarios } from '../scenarios/find-scenarios.ts';
 import { COURSE_FILE, readCourseFile, requireId, type CourseFile } from '../settings/course-file.ts';
 import { readTexts } from '../settings/texts-file.ts';
+import { includedIn, namedIn } from './choice.ts';
 import { findContent, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import type { Output } from './embeds.ts';
 import { encodingWarnings } from './encoding.ts';
-import { dropHidden, UNLISTED_SCENARIO, type ScenarioFolders } from './hidden-files.ts';
-import { restoreForPreview, restoreUsed } from './hidden-uses.ts';
+import { UNLISTED_SCENARIO } from './hidden-files.ts';
 import { executablesIn, matcherOf, readHome } from './home.ts';
 import { defaultId, hashOf, hashOfFiles, repositoryOf, type IdSource } from './identity.ts';
-import { dropMapped, mappingsOf, partsOf, readMappings, type MappedSource, type Place } from './mappings.ts';
-import { keepUsed, mentionsIn } from './named-files.ts';
+import { mappingsOf, partsOf, readMappings, type MappedSource, type Place } from './mappings.ts';
 import { namedSamples } from './named-samples.ts';
 import { foldersAbove, isAtOrIn, isFolder, pathInside, realPath, relativePath, textOf } from './paths.ts';
 import { PRIVATE_REASONS } from './private-files.ts';
 import { inReadingOrder } from './reading-order.ts';
-import { leaveOut, readAllowed, scanFolder, whyMissing, type Scan, type ScanOptions } from './scan.ts';
+import { readAllowed, whyMissing, type Scan, type ScanOptions } from './scan.ts';
+import { selectFiles } from './select-files.ts';
 import { settingsWarnings } from './settings-warnings.ts';
-import { readTracking, UNTRACKED, type Tracking } from './tracking.ts';
+import { readTracking } from './tracking.ts';
+import { undecidedIn } from './undecided.ts';
 
 export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
   /** The folder whose contents go into the home directory. It replaces `files.folder`, and may be outside the course's folder. */
   readonly files?: string;
   readonly id?: string;
-  /** Whether to read only files that Git tracks. */
+  /** Whether to read only files that Git tracks, whatever course.yaml names. */
   readonly tracked?: boolean;
-  /** Whether the pages get published. In a checkout, that implies `tracked`, except for the paths that course.yaml names. */
+  /** Whether the pages get published. */
   readonly pages?: boolean;
-  /** Whether the course gets published. Otherwise it keeps Jekyll's drafts, so that the author can preview and check them. */
-  readonly isBuild?: boolean;
+  /**
+   * A `build` has only what is published. A `check` also has the other pages, lessons, tasks and scenarios, with their files. A `preview`,
+   * the default, has every file that could be chosen.
+   */
+  readonly purpose?: Place['purpose'];
 }
 
 export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated' | 'embeds'> {
@@ -61,7 +65,12 @@ export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated' | 
   /** The untracked files of the lessons and tasks, and in the home directory, relative to `folder`. */
   readonly untracked: readonly string[];
   readonly isCheckout: boolean;
-  readonly gitFailure: string | undefined;
+  /** The entries of `publish` in course.yaml. */
+  readonly publish: CourseFile['publish'];
+  /** The files that a build leaves out only because nobody has chosen or refused them, relative to `folder`. */
+  readonly undecided: readonly string[];
+  /** What `dev` or `check` has although a build leaves it out, each with the reason. The paths are relative to `folder`. */
+  readonly unpublished: ReadonlyMap<string, string>;
   /** It's undefined if the author set the ID. */
   readonly idSource: IdSource | undefined;
   /** The files of `folder` that a preview may serve. */
@@ -92,33 +101,6 @@ function outputFolderOf(out: string, sources: readonly string[]): string {
   if (sources.some((source) => escapesViaSymlink(source, resolve(out))))
     throw new CourseError(`--out: "${out}" follows a link out of the course's folder. To write there, name ${real}.`);
   return real;
-}
-
-/** Removes the files that course.yaml excludes, so that they don't become pages or lessons either. Explicitly listed files stay. */
-function dropExcluded(scan: Scan, root: string, filesFolder: string, { files }: CourseFile): void {
-  const isExcluded = matcherOf(files.exclude, '');
-  for (const [path, { source, isListed }] of scan.files) {
-    // A symbolic link is excluded if a pattern matches either its own path or its target's.
-    const names = [join(root, path), source].map((each) => pathInside(filesFolder, each));
-    if (!isListed && names.some((name) => name && isExcluded(name))) leaveOut(scan, path, `excluded in ${COURSE_FILE}`);
-  }
-}
-
-function requireTracking(root: string, tracking: Tracking): void {
-  const instead = 'leave out --tracked, list what to publish under "files.include" in course.yaml, and check the result with --verbose.';
-  if (!tracking.isCheckout)
-    throw new CourseError(`--tracked: ${root} isn't in a Git checkout.\nRun "git init" and "git add" your course's files. Or ${instead}`);
-  if (tracking.failure !== undefined)
-    throw new CourseError(
-      `--tracked: Git can't list its files (${tracking.failure}).\nInstall Git and make "git status" work. Or ${instead}`,
-    );
-}
-
-function dropUntracked(scan: Scan, isExempt: (path: string) => boolean): void {
-  const { failure } = scan.tracking;
-  if (failure !== undefined)
-    throw new CourseError(`--pages: Git can't list its files (${failure}).\nInstall Git and make "git status" work.`);
-  for (const [path, { isTracked }] of scan.files) if (!isTracked && !isExempt(path)) leaveOut(scan, path, UNTRACKED);
 }
 
 /** `nameOf` makes a path in the home directory relative to the course's folder. */
@@ -153,19 +135,6 @@ export function locateCourse(folder: string | undefined, options: ReadOptions): 
   return isElsewhere ? [files, { ...options, files: '.' }] : [folder ?? '.', options];
 }
 
-const namedIn = ({ content = [], texts }: CourseFile): string[] => [...content, ...(texts ? [texts] : [])];
-const includedIn = ({ files }: CourseFile): string[] => files.include.filter((pattern) => pattern !== '.');
-
-/** Returns a test for the full paths of the files that course.yaml names one by one, or in `files.include`. */
-function namedTest(file: CourseFile, folder: string, filesFolder: string): (full: string) => boolean {
-  const names = new Set([...namedIn(file), ...(file.pages ?? [])].map((name) => join(folder, name)));
-  const isIncluded = matcherOf(includedIn(file));
-  return (full) => {
-    const inFiles = pathInside(filesFolder, full);
-    return names.has(full) || (inFiles !== undefined && isIncluded(inFiles));
-  };
-}
-
 /** Returns the interface texts, if any. Throws for every mistake in them and in course.yaml, such as a name of a missing file. */
 function checkSettings(file: CourseFile, scan: Scan, homeScan: Scan): ReturnType<typeof readTexts> | undefined {
   const textsBytes = file.texts && readAllowed(scan, file.texts);
@@ -174,7 +143,7 @@ function checkSettings(file: CourseFile, scan: Scan, homeScan: Scan): ReturnType
   const problems = [
     ...file.problems,
     ...namedIn(file)
-      .filter((path) => !scan.files.has(path))
+      .filter((path) => !scan.files.has(path) && (path === file.texts || !scan.hidden.has(path)))
       .map((path) => file.problemAt(path, whyMissing(scan, path))),
     ...unmatched.map((pattern) => file.problemAt(pattern, whyMissing(homeScan, pattern))),
   ]
@@ -193,71 +162,10 @@ function orderedPages(file: CourseFile, scan: Scan, content: Content, scenarios:
     const exists = [...scan.files.keys()].some((path) => isAtOrIn(path, name));
     return exists ? `"${name}" isn't a page or a folder of pages. Lessons and tasks go under "content".` : whyMissing(scan, name);
   }
-  const names = new Set([...pages, ...scenarios.paths, ...scan.hidden.keys()].flatMap((path) => [path, ...foldersAbove(path)]));
+  const names = new Set([...pages, ...scenarios.paths, ...scan.hidden.keys(), ...scan.unchosen.keys()].flatMap((path) => [path, ...foldersAbove(path)]));
   const unmatched = (file.pages ?? []).filter((name) => !names.has(name));
   if (unmatched.length > 0) throw new CourseError(unmatched.map((name) => file.problemAt(name, `pages: ${whyNoPage(name)}`)));
   return inReadingOrder(pages, file.pages, scenarios.paths);
-}
-
-/** A scan, and what its structure files hide. */
-interface Source {
-  readonly scan: Scan;
-  readonly scenarioFolders: ScenarioFolders;
-}
-
-function withholdHidden(place: Place, { scan, scenarioFolders }: Source, root: string, course?: Scan, isMapped = false): void {
-  const { folder, filesFolder, file, isBuild } = place;
-  const pages = (file.pages ?? []).filter((name) => name !== '.').map((name) => join(folder, name));
-  dropHidden(scan, root, { scenarioFolders, include: includedIn(file), filesFolder, pages });
-  restoreUsed(scan, root, course, isMapped);
-  if (!isBuild) restoreForPreview(scan, root, course, isMapped);
-}
-
-/** Scans a folder, without the files that the author hid, or that course.yaml or the options leave out. */
-function scanSource(
-  place: Place,
-  root: string,
-  listed: readonly string[],
-  tracking: Tracking,
-  options: ReadOptions,
-  course?: Source,
-): Source {
-  const { folder, filesFolder, file, out, onFolder } = place;
-  const isNamed = namedTest(file, folder, filesFolder);
-  const scan = scanFolder(root, { top: folder, listed: new Set(listed), tracking, out, onFolder });
-  dropExcluded(scan, root, filesFolder, file);
-  // This comes first, so that a structure.json hides scenarios even before it's committed.
-  const scenarioFolders = new Map([...scenarioFoldersIn(scan, root, place.isBuild), ...(course?.scenarioFolders ?? [])]);
-  const mapped = dropMapped(scan, root, place);
-  if (options.tracked) requireTracking(root, tracking);
-  if (place.isTrackedOnly && tracking.isCheckout)
-    dropUntracked(scan, (path) => mapped.has(path) || (!options.tracked && isNamed(join(root, path))));
-  withholdHidden(place, { scan, scenarioFolders }, root, course?.scan);
-  return { scan, scenarioFolders };
-}
-
-function scanCourse(place: Place, homeTracking: Tracking, options: ReadOptions) {
-  const { folder, filesFolder, file, tracking } = place;
-  const included = includedIn(file);
-  const includedInCourse = included.map((path) => posix.join(pathInside(folder, filesFolder) ?? '..', path));
-  const source = scanSource(place, folder, [...namedIn(file), ...includedInCourse], tracking, options);
-  const { scan } = source;
-  const homeScan = scanSource(place, filesFolder, included, homeTracking, options, source).scan;
-  const mentions = mentionsIn(scan);
-  keepUsed(scan, folder, mentions);
-  keepUsed(homeScan, filesFolder, mentions);
-  return { source, scan, homeScan, mentions };
-}
-
-function dropFromMapped(place: Place, course: Source, scan: Scan, root: string): void {
-  const { filesFolder, file, tracking, isTrackedOnly } = place;
-  dropExcluded(scan, root, filesFolder, file);
-  // The course's structure.json has no reason to list a mapped folder, so only the folder's own hides anything in an unlisted one.
-  const inherited = course.scenarioFolders.get(root) === undefined ? course.scenarioFolders : [];
-  const scenarioFolders = new Map([...scenarioFoldersIn(scan, root, place.isBuild), ...inherited]);
-  // A mapped folder that holds the course has the author's untracked files too.
-  if (pathInside(root, filesFolder) !== undefined && isTrackedOnly && tracking.isCheckout) dropUntracked(scan, () => false);
-  withholdHidden(place, { scan, scenarioFolders }, root, course.scan, pathInside(root, filesFolder) === undefined);
 }
 
 /** `nameOf` makes a path in the home directory relative to the course's folder. */
@@ -269,8 +177,16 @@ function hiddenIn(scan: Scan, homeScan: Scan, nameOf: (path: string) => string):
   return hidden;
 }
 
-function outputOf({ isBuild, pages }: ReadOptions): Output {
-  if (!isBuild) return undefined;
+function unpublishedIn(scan: Scan, shown: readonly string[], homeScan: Scan, home: readonly string[], nameOf: (path: string) => string): Map<string, string> {
+  const reasons = [
+    ...shown.map((path) => [path, scan.files.get(path)!.whyUnpublished] as const),
+    ...home.map((path) => [nameOf(path), homeScan.files.get(path)!.whyUnpublished] as const),
+  ];
+  return new Map(reasons.filter((entry): entry is [string, string] => entry[1] !== undefined));
+}
+
+function outputOf({ purpose, pages }: ReadOptions): Output {
+  if (purpose !== 'build') return undefined;
   return pages ? 'pages' : 'lab';
 }
 
@@ -281,7 +197,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   if (!isFolder(given)) throw new CourseError(`"${given}" isn't a folder.`);
   if (options.id !== undefined) requireId(options.id);
   const folder = realPath(resolve(given));
-  const { onFolder, isBuild = false } = options;
+  const { onFolder, purpose = 'preview', tracked: isTrackedOnly = false } = options;
   onFolder?.(folder);
   const file = readCourseFile(folder);
   const filesFolder = filesFolderOf(folder, file, options.files);
@@ -289,9 +205,9 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const mappedPaths = file.mappedUrls.map(({ path }) => join(folder, path)).filter((path) => pathInside(path, filesFolder) === undefined);
   const tracking = readTracking(folder, mappedPaths);
   const homeTracking = filesFolder === folder ? tracking : readTracking(filesFolder, mappedPaths);
-  const isTrackedOnly = Boolean(options.tracked || options.pages);
-  const place: Place = { folder, filesFolder, file, tracking, out, onFolder, isTrackedOnly, isBuild };
-  const { source, scan, homeScan, mentions } = scanCourse(place, homeTracking, options);
+  const place: Place = { folder, filesFolder, file, tracking, out, onFolder, isTrackedOnly, purpose };
+  const selection = selectFiles(place, homeTracking);
+  const { scan, homeScan, mentions } = selection;
 
   await file.images.checkLikes();
   const texts = checkSettings(file, scan, homeScan);
@@ -300,13 +216,14 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const named: string[] = [];
   const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles, (path) => named.push(path)));
   const foundScenarios = findScenarios(scan, file.cluster);
-  const mapped = readMappings({ ...place, content, mentions, dropExcluded: (found, root) => dropFromMapped(place, source, found, root) });
+  const mapped = readMappings({ ...place, content, mentions, dropExcluded: selection.dropFromMapped });
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {}, ...partsOf(mapped) };
   const executables = executablesIn(homeScan, Object.entries(files));
-  const ofSettings = [...file.warnings, ...settingsWarnings(file, folder, filesFolder, homeScan), ...mapped.flatMap((one) => one.warnings)];
+  const ofSettings = [...file.warnings, ...settingsWarnings(file, folder, filesFolder, homeScan), ...mapped.flatMap((one) => one.warnings), ...selection.warnings];
   const nameOf = (path: string): string => relativePath(folder, join(filesFolder, path));
   const id = options.id ?? file.id;
   const derived = defaultId(folder, file);
+  const pages = orderedPages(file, scan, content, foundScenarios);
   return {
     id: id ?? derived.id,
     title: file.title,
@@ -326,7 +243,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     read: (part) => Promise.resolve((parts as Partial<Record<CoursePart, CourseFiles>>)[part] ?? {}),
     folder,
     filesFolder,
-    pages: orderedPages(file, scan, content, foundScenarios),
+    pages,
     listedPages: file.pages ?? [],
     copyRemotePictures: file.copyRemotePictures,
     foundScenarios,
@@ -340,7 +257,9 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     embeds: content.embeds,
     untracked: [...new Set([...untrackedIn(homeScan, Object.keys(files)).map(nameOf), ...untrackedIn(scan, [...content.files.keys()])])],
     isCheckout: tracking.isCheckout,
-    gitFailure: homeTracking.failure ?? tracking.failure,
+    publish: file.publish,
+    undecided: purpose === 'build' && !isTrackedOnly ? undecidedIn(selection, place, options.pages ?? false) : [],
+    unpublished: unpublishedIn(scan, [...pages, ...content.files.keys()], homeScan, Object.keys(files), nameOf),
     idSource: id === undefined ? derived.source : undefined,
     scan,
     homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),

@@ -14,6 +14,7 @@ export const FILE_BYTES_MAX = 256 * 1024 ** 2;
 const HIDDEN = 'hidden';
 const IGNORED = 'git-ignored';
 export const DRAFT = 'draft';
+export const FOR_DRAFT = 'only a draft uses it';
 
 /** How the author hid a file. */
 export interface Hiding {
@@ -36,14 +37,18 @@ export interface FoundFile {
   readonly whyOnlyIfUsed?: string;
   /** Set for a file that stays although the author hid it, for example because a command uses it. */
   readonly hiding?: Hiding;
+  /** Why a build leaves out this file, which only `dev` or `check` has. */
+  readonly whyUnpublished?: string;
 }
 
 export interface Scan {
   readonly files: Map<string, FoundFile>;
   /** Why each path was excluded. A folder's path ends in a slash. */
   readonly leftOut: Map<string, string>;
-  /** The files of `leftOut` that the author hid. */
-  readonly hidden: Map<string, FoundFile & { readonly hiding: Hiding }>;
+  /** The files of `leftOut` that the author hid. One that nobody chose stays out even if the course uses it. */
+  readonly hidden: Map<string, FoundFile & { readonly hiding: Hiding; readonly whyUnchosen?: string }>;
+  /** The other files that nobody chose. */
+  readonly unchosen: Map<string, FoundFile>;
   /** The output folders that hold the author's pages too, each with a slash at its end. */
   readonly sharedOutputs: string[];
   readonly tracking: Tracking;
@@ -89,7 +94,7 @@ function addLinks(root: string, links: readonly string[], { files, leftOut, trac
 
 /** Lists the files under `root` that may be published. `root` and the paths in `options` must be real paths, without symbolic links. */
 export function scanFolder(root: string, { top, listed, tracking, out, onFolder }: ScanOptions): Scan {
-  const scan: Scan = { files: new Map(), leftOut: new Map(), hidden: new Map(), sharedOutputs: [], tracking };
+  const scan: Scan = { files: new Map(), leftOut: new Map(), hidden: new Map(), unchosen: new Map(), sharedOutputs: [], tracking };
   const links: string[] = [];
   const sites = new Set<string>();
   const built = new Set<string>();

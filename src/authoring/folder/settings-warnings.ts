@@ -21,5 +21,8 @@ export function settingsWarnings(file: CourseFile, folder: string, filesFolder: 
     const advice = `Patterns are relative to "${used}", and letter case matters.`;
     warnings.push(file.problemAt(pattern, `files.exclude: "${pattern}" matches nothing. ${advice}`));
   }
+  for (const path of file.publish.keys())
+    if (!existsSync(join(folder, path)) && !existsSync(join(folder, path.normalize('NFD'))))
+      warnings.push({ ...file.problemAt(path, `publish: there's no file or folder "${path}"`), neverFails: true });
   return warnings;
 }

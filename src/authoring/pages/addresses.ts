@@ -1,9 +1,8 @@
 /** Gives each page, folder and file that a link may reach its address: its path in the built site. */
 import { posix } from 'node:path';
 import { isMedia } from '../folder/media.ts';
-import { foldersAbove, isMarkdown } from '../folder/paths.ts';
+import { foldersAbove, isIndex, isMarkdown } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
-import { isIndex } from './outline.ts';
 import type { Page } from './page.ts';
 
 export const HOME = 'index.html';

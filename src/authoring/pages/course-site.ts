@@ -76,6 +76,8 @@ async function frameOf(
   const home = addresses.byAddress.get(HOME)!;
   const content = await course.read('content');
   const titles = distinctTitles(pages.filter(({ isUnlisted }) => !isUnlisted));
+  // Only the preview has what isn't published.
+  const marked = (title: string, whyWithheld?: string): string => (whyWithheld ? `${title} (not published)` : title);
   return {
     title: course.title ?? (home.kind === 'page' ? home.page.title : (course.foundScenarios.title ?? nameOf(course))),
     language,
@@ -83,18 +85,17 @@ async function frameOf(
     labFolder,
     version: hashOf([lab['index.html'], lab['live.js'], styles, script].join('\n')).slice(0, 8),
     isStoredOffline: labFolder === LAB_FOLDER,
-    pages: Array.from(titles, ([{ path, group, entry, attributes }, title]) => ({
+    pages: Array.from(titles, ([{ path, group, entry, attributes, whyWithheld }, title]) => ({
       address: addresses.byPath.get(path)!.address,
-      title,
-      group,
-      ...entry,
+      title: marked(entry?.title ?? title, whyWithheld),
+      group: entry?.group ?? group,
       keepsGroup: entry !== undefined,
       step: attributes?.['data-tabernetes-verify'],
     })),
     lessons: course.content.map((item) => ({
       address: labFolder,
       query: lessonQuery(item),
-      title: titleOf(item.path, textOf(content[item.path] ?? new Uint8Array())),
+      title: marked(titleOf(item.path, textOf(content[item.path] ?? new Uint8Array())), course.unpublished.get(item.path)),
       group: texts.lessons,
       keepsGroup: true,
     })),

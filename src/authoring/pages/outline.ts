@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { isDraft } from '../folder/content.ts';
 import { CourseError } from '../folder/course-error.ts';
 import { whyAnswers } from '../folder/home.ts';
-import { textOf } from '../folder/paths.ts';
+import { isIndex, textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { DRAFT, readAllowed } from '../folder/scan.ts';
 import { scenarioPages } from '../scenarios/scenario-pages.ts';
@@ -14,8 +14,6 @@ import type { Page } from './page.ts';
 
 /** How much of a page is searched for its first heading. */
 const TITLE_WITHIN = 8_000;
-
-export const isIndex = (path: string): boolean => /(^|\/)(readme|_?index)\.md$/i.test(path);
 
 function readableName(name: string): string {
   const spaced = name.replace(/[-_]+/g, ' ').trim() || name;
@@ -78,10 +76,11 @@ export function outlineOf(course: FolderCourse): Page[] {
   const groups = groupsOf(course.pages);
   return course.pages.flatMap((path, at) => {
     if (broken.has(path)) return [];
-    if (playable.has(path)) return scenarioPages(playable.get(path)!, titleOf);
+    const { hiding, whyUnpublished } = course.scan.files.get(path)!;
+    if (playable.has(path)) return scenarioPages(playable.get(path)!, titleOf).map((page) => ({ ...page, whyWithheld: whyUnpublished }));
     const bytes = readAllowed(course.scan, path)!;
     const text = textOf(bytes);
-    const draft = isDraft(text) ? DRAFT : course.scan.files.get(path)!.hiding?.reason;
+    const draft = isDraft(text) ? DRAFT : (hiding?.reason ?? whyUnpublished);
     const whyWithheld = course.isEncrypted(path) ? 'encrypted in Git' : (whyAnswers(course.scan, path, bytes) ?? draft);
     const title = titleOf(path, text);
     const isUnlisted = isHousekeeping(path, title) && !course.listedPages.includes(path);

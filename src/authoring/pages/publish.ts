@@ -5,8 +5,8 @@ import { hashOf } from '../folder/identity.ts';
 import { LAB_FOLDER, NO_JEKYLL } from '../folder/output-folder.ts';
 import { isMarkdown } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
-import { UNTRACKED } from '../folder/tracking.ts';
 import type { SiteFiles } from '../site/add-course.ts';
+import { undecidedNotice } from '../site/question.ts';
 import { HOME, isSvg } from './addresses.ts';
 import worker from './browser/service-worker.mjs?raw';
 import { CourseSite, lineOf, SITE_ASSETS } from './course-site.ts';
@@ -49,12 +49,10 @@ function offlineFiles(files: SiteFiles): Map<string, string> {
   return hashes;
 }
 
-function withheldWarnings(course: FolderCourse, outline: readonly Page[]): Problem[] {
-  const untracked = [...course.scan.leftOut].filter(([path, reason]) => reason === UNTRACKED && isMarkdown(path));
-  return [...outline.map(({ path, whyWithheld }) => [path, whyWithheld] as const), ...untracked].flatMap(([file, reason]) =>
-    reason === undefined ? [] : { file, line: 1, message: `this isn't published as a page (${reason})` },
+const withheldWarnings = (outline: readonly Page[]): Problem[] =>
+  outline.flatMap(({ path: file, whyWithheld }) =>
+    whyWithheld === undefined ? [] : { file, line: 1, message: `this isn't published as a page (${whyWithheld})` },
   );
-}
 
 /** Sums up the pages that need a site generator. `found` has an example from each. */
 function generatorWarnings(found: ReadonlyMap<Page, string>): Problem[] {
@@ -70,14 +68,12 @@ function generatorWarnings(found: ReadonlyMap<Page, string>): Problem[] {
 export async function publishPages(course: FolderCourse, lab: SiteFiles): Promise<PublishedPages> {
   const outline = outlineOf(course);
   const pages = outline.filter(({ whyWithheld }) => whyWithheld === undefined);
-  const warnings = withheldWarnings(course, outline);
+  const warnings = withheldWarnings(outline);
   const isEmpty = pages.length === 0 && course.content.length === 0;
   const hiddenPage = [...course.scan.hidden.keys()].find((path) => isMarkdown(path) || path.endsWith('index.json'));
   if (isEmpty && hiddenPage) warnings.push({ file: hiddenPage, line: 1, message: 'this is left out, and the site has no other page' });
-  else if (isEmpty) {
-    const advice = warnings.some(({ message }) => message.includes(UNTRACKED)) ? ' that Git tracks. Run "git add" first' : ' to publish';
-    throw new CourseError(`--pages: ${course.folder} has no Markdown pages${advice}.`);
-  }
+  else if (isEmpty)
+    throw new CourseError([`--pages: ${course.folder} has no Markdown pages to publish.`, undecidedNotice(course) ?? []].flat().join('\n'));
   const site = await CourseSite.of(course, pages, lab, new PictureDownloads());
   const { byAddress, byPath } = site.addresses;
   const targets = new Set([byAddress.get(HOME)!, ...pages.map(({ path }) => byPath.get(path)!)]);

@@ -7,6 +7,7 @@ import { framed } from '../pages/frame.ts';
 import { attributesText, escapeHtml } from '../pages/html.ts';
 import { settingWarnings } from '../pages/remote-pictures.ts';
 import { problemLine } from '../folder/course-error.ts';
+import { unpublishedLines } from '../site/lists.ts';
 import { LAB_PATH, type PreviewState } from './watch-course.ts';
 
 export const CLUSTER_NOTICE =
@@ -21,14 +22,17 @@ export function reloadTag({ version, course }: PreviewState): string {
   return `<script src="${LAB_PATH}reload.js"${attributesText({ 'data-version': version, ...cluster })} defer></script>`;
 }
 
-function problemList(heading: 'Errors' | 'Warnings', lines: readonly string[]): string {
+function problemList(heading: 'Errors' | 'Warnings' | 'Not published', lines: readonly string[]): string {
   if (lines.length === 0) return '';
   const attributes = heading === 'Errors' ? 'class="callout callout-caution" role="alert"' : 'class="callout callout-warning"';
   const items = lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('');
   return `<div ${attributes} lang="en"><p class="callout-title">${heading}</p><ul>${items}</ul></div>`;
 }
 
-/** Returns what the site has at a target. A page shows the course's errors and its own warnings, and the home page all warnings. */
+/**
+ * Returns what the site has at a target. A page shows the course's errors and its own warnings, and the home page
+ * all warnings and whatever a build leaves out.
+ */
 export async function previewOf(state: PreviewState, target: Target): Promise<Buffer | string | undefined> {
   await state.site?.downloadPictures([target]);
   const plain = state.site?.make(target);
@@ -40,7 +44,8 @@ export async function previewOf(state: PreviewState, target: Target): Promise<Bu
     ...[...settingWarnings(plain.remotePictures, state.course?.copyRemotePictures), ...plain.warnings].map(problemLine),
     ...(target.kind === 'page' ? droppedTagWarnings(new Map([[target.page, plain.dropped]])).map(problemLine) : []),
   ];
-  const banner = problemList('Errors', state.errors) + problemList('Warnings', warnings);
+  const unpublished = target.address === HOME && state.course ? unpublishedLines(state.course) : [];
+  const banner = problemList('Errors', state.errors) + problemList('Warnings', warnings) + problemList('Not published', unpublished);
   return state.site?.make(target, { head: reloadTag(state), banner })?.body;
 }
 

@@ -1,10 +1,12 @@
 /** Reads a course again after each save. It watches folders instead of files, because editors often save by replacing a file. */
 import { statSync, watch, type FSWatcher } from 'node:fs';
+import { resolve } from 'node:path';
 import { errorMessage } from '#stdlib';
 import { problemLine } from '../folder/course-error.ts';
+import { findCheckout } from '../folder/git.ts';
 import { hashOf } from '../folder/identity.ts';
 import { isImage } from '../folder/media.ts';
-import { isMarkdown } from '../folder/paths.ts';
+import { isFolder, isMarkdown } from '../folder/paths.ts';
 import { readCourse, type FolderCourse, type ReadOptions } from '../folder/read-course.ts';
 import { CourseSite } from '../pages/course-site.ts';
 import { outlineOf } from '../pages/outline.ts';
@@ -40,7 +42,7 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles, 
       course.scenarios !== undefined && (path.endsWith('.json') || course.foundScenarios.owns(path));
     const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path) || isInScenario(path));
     const version = hashOf(
-      [labFiles['index.html'], course.copyRemotePictures, ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join(
+      [labFiles['index.html'], course.copyRemotePictures, ...course.unpublished, ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join(
         '\n',
       ),
     );
@@ -73,6 +75,9 @@ export async function watchCourse(
     stop();
     const onChange = (): void => schedule(SETTLE_MS);
     const onFolder = (each: string): void => void watchers.push(watch(each, onChange).on('error', onChange));
+    // `git add` changes what is published.
+    const checkout = findCheckout(resolve(folder));
+    if (checkout && isFolder(checkout.indexFolder)) onFolder(checkout.indexFolder);
     const state = await readState(folder, { ...options, onFolder }, site, downloads);
     if (!state.course) schedule(RETRY_MS);
     onState(state);

@@ -8,7 +8,7 @@ import type { ClusterSpec } from '#spec';
 import { CourseError } from '../folder/course-error.ts';
 import { UNLISTED_FOLDER, UNLISTED_SCENARIO, type ScenarioFolders } from '../folder/hidden-files.ts';
 import { whyAnswers } from '../folder/home.ts';
-import { foldersAbove, textOf } from '../folder/paths.ts';
+import { foldersAbove, optionalText, textOf } from '../folder/paths.ts';
 import { IN_OUTPUT, whyPrivate } from '../folder/private-files.ts';
 import { readAllowed, whyMissing, type Scan } from '../folder/scan.ts';
 import type { CourseReader } from './assets.ts';
@@ -119,6 +119,35 @@ export function scenarioFoldersIn(scan: Scan, root: string, isBuild: boolean): S
   return new Map(
     Array.from(structure.shownFolders(isBuild), ([folder, isShown]) => [join(root, folder), isShown ? undefined : whyHidden(folder)]),
   );
+}
+
+export interface ScenarioParts {
+  /** The paths of its pages' texts, and of all the files that it's made from. */
+  readonly texts: readonly string[];
+  readonly files: readonly string[];
+  readonly isDraft: boolean;
+}
+
+/** Finds what each scenario's index.json names, without reading those files. */
+export function scenarioPartsIn(scan: Scan): Map<string, ScenarioParts> {
+  const paths = new Set(scan.files.keys());
+  const parts = new Map<string, ScenarioParts>();
+  for (const [path, { source, sizeBytes }] of scan.files) {
+    const text = posix.basename(path) === 'index.json' && sizeBytes < INDEX_BYTES_MAX ? optionalText(source) : '';
+    if (!isScenario(text)) continue;
+    const files: string[] = [];
+    function read(each: string): Buffer | undefined {
+      if (!paths.has(each)) return undefined;
+      files.push(each);
+      return Buffer.alloc(0);
+    }
+    // `findScenarios` reports the problems.
+    const json = attempt(() => new JsonFile(path, text, []), String);
+    const pages = json && attempt(() => readScenario(json, { paths, read, whyMissing: String }, {}).pages, String);
+    const isDraft = json ? json.fields['draft'] === true || json.fields['published'] === false : /"draft"\s*:\s*true/.test(text);
+    parts.set(path, { texts: pages?.flatMap((page) => page.files.text ?? []) ?? [], files, isDraft });
+  }
+  return parts;
 }
 
 export function findScenarios(scan: Scan, cluster: Partial<ClusterSpec>): FoundScenarios {

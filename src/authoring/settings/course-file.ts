@@ -31,6 +31,8 @@ export interface CourseFile extends PlainFields {
   readonly files: { readonly folder: string; readonly include: readonly string[]; readonly exclude: readonly string[] };
   /** Whether `files.folder` is written, and not just the default. */
   readonly namesFilesFolder: boolean;
+  /** Whether to publish each file or folder. */
+  readonly publish: ReadonlyMap<string, boolean>;
   readonly images: ImagesSetting;
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
@@ -40,6 +42,7 @@ export interface CourseFile extends PlainFields {
 
 interface WrittenFields extends PlainFields {
   readonly images?: WrittenImages;
+  readonly publish?: Readonly<Record<string, boolean>>;
   readonly repository?: boolean | string | { readonly url?: string; readonly folder?: string };
   readonly repositories?: Readonly<Record<string, string>>;
   readonly downloads?: Readonly<Record<string, string>>;
@@ -115,6 +118,7 @@ export function readCourseFile(folder: string): CourseFile {
     cluster,
     values: written.values && Object.fromEntries(Object.entries(written.values).map(([name, value]) => [name, String(value)])),
     files: filesOf(written.files),
+    publish: new Map(Object.entries(written.publish ?? {}).map(([path, answer]) => [normalized(path).normalize(), answer])),
     images: imagesOf(written.images, report),
     content: written.content?.map(normalized),
     pages: written.pages?.map(normalized),
@@ -124,7 +128,7 @@ export function readCourseFile(folder: string): CourseFile {
     warnings: text === '' ? [] : encodingWarnings(COURSE_FILE, readFileSync(source)),
     problemAt: (path, message) => ({
       file: COURSE_FILE,
-      line: places.findLast((place) => typeof place.value === 'string' && normalized(place.value) === path)?.line ?? 1,
+      line: places.findLast(({ name, value }) => normalized(typeof value === 'string' ? value : name.replace(/^publish\./, '')) === path)?.line ?? 1,
       message,
     }),
   };

@@ -9,32 +9,21 @@ import { foldersAbove, isMarkdown, relativePath } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import type { PublishedPages } from '../pages/publish.ts';
 import { COURSE_FILE } from '../settings/course-file.ts';
+import { kindsOf, printable, shortened } from './lists.ts';
+import { undecidedNotice } from './question.ts';
 import { figuresOf } from './read-content.ts';
 import type { TeacherFiles } from './teacher-files.ts';
 
 /** The most items of each kind that a summary shows. */
-const SHOWN = { published: 12, folders: 40, examples: 3, warnings: 20, untracked: 30, hidden: 40 } as const;
-
-/** Replaces control characters, because a file name could contain a terminal escape sequence. */
-const printable = (text: string): string => text.replace(/\p{Cc}/gu, '?');
+const SHOWN = { published: 12, folders: 40, examples: 3, warnings: 20, hidden: 40 } as const;
 
 const section = (heading: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [`${heading}:`, ...lines.map((line) => `  ${printable(line)}`), ''];
-
-const shortened = (items: readonly string[], max: number, advice = ''): readonly string[] =>
-  items.length <= max ? items : [...items.slice(0, max), `and ${items.length - max} more${advice}`];
 
 function grouped(paths: readonly string[], keyOf: (path: string) => string): [key: string, paths: string[]][] {
   const groups = new Map(paths.map((path): [string, string[]] => [keyOf(path), []]));
   for (const path of paths) groups.get(keyOf(path))!.push(path);
   return [...groups];
-}
-
-/** Counts files by extension, the most frequent first, as in ": 12 .yaml, 1 .env". A stray kind of file then stands out. */
-function kindsOf(paths: readonly string[]): string {
-  const kinds = grouped(paths, (path) => posix.extname(path)).sort(([, one], [, other]) => other.length - one.length);
-  const counts = kinds.map(([extension, inside]) => `${inside.length} ${extension || 'other'}`);
-  return kinds.some(([extension]) => extension) ? `: ${counts.join(', ')}` : '';
 }
 
 /** Lists up to `max` paths in full. Beyond that, top folders get one line each, so that they don't hide a stray file. */
@@ -127,7 +116,7 @@ export async function describeCourse(
   const homePrefix = relativePath(course.folder, course.filesFolder);
   // The settings aren't in the home directory, but they're published.
   const others = [...inSite, ...(course.textsPath ? [course.textsPath] : [])];
-  const namedElsewhere = new Set([...others, ...Object.keys(content), ...course.hidden.keys(), COURSE_FILE]);
+  const namedElsewhere = new Set([...others, ...Object.keys(content), ...course.hidden.keys(), ...course.undecided, COURSE_FILE]);
   const leftOut = [...course.leftOut.keys()].filter((path) => !namedElsewhere.has(posix.join(homePrefix, path))).sort();
   // Nobody needs to check a long list of pictures that aren't published.
   const leftOutLines = grouped(leftOut, reasonOf).flatMap(([reason, paths]) =>
@@ -177,16 +166,9 @@ function outputWarnings({ folder }: FolderCourse, out: string): string[] {
   ].map((clash) => printable(`the output folder ${clash}. A page can replace the lab's own, so give --out a folder for the lab alone.`));
 }
 
-function trackingWarnings({ untracked, isCheckout, gitFailure }: FolderCourse, isVerbose: boolean): string[] {
-  if (gitFailure !== undefined) return [`Git can't list its files (${gitFailure}), so untracked ones may be published.`];
-  const heading = 'these untracked files are published. Add them to Git, or leave them out with --tracked';
-  const lines = section(heading, isVerbose ? untracked : outline(untracked, SHOWN.untracked));
-  return isCheckout && lines.length > 0 ? [lines.join('\n').trimEnd()] : [];
-}
-
 /** Returns the warnings with which a build ends. `out` is a real path. */
 export const buildWarnings = (course: FolderCourse, problems: readonly Problem[], out: string, isVerbose = false): string[] => [
   ...shortened(problems.map(problemLine).map(printable), isVerbose ? Infinity : SHOWN.warnings, ', which --verbose shows'),
   ...outputWarnings(course, out),
-  ...trackingWarnings(course, isVerbose),
+  ...[undecidedNotice(course, isVerbose) ?? []].flat(),
 ];

@@ -25,7 +25,7 @@ const EXAM: Files = {
   ...empty('exam/map.png exam/solution.md exam/k8s/pod.yaml exam/k8s/pod.yaml~'),
 };
 
-const read = (files: Files) => readCourse(folderWith(files), { isBuild: true });
+const read = (files: Files) => readCourse(folderWith(files), { purpose: 'build' });
 const homeOf = async (files: Files): Promise<string[]> => Object.keys(await (await read(files)).read('files'));
 
 async function buildPages(folder: string) {
@@ -88,7 +88,7 @@ test.each<[string, () => string]>([
 test.runIf(hasLinks)("a link doesn't publish what is hidden", async () => {
   const folder = folderWith(EXAM);
   symlinkSync('exam/solution.md', join(folder, 'notes.md'));
-  expect((await readCourse(folder, { isBuild: true })).hidden.has('notes.md')).toBe(true);
+  expect((await readCourse(folder, { purpose: 'build' })).hidden.has('notes.md')).toBe(true);
 });
 
 test('drafts stay out of a build with their pictures and translations, but can be previewed and checked', async () => {
