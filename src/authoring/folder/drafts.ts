@@ -20,7 +20,10 @@ export function usedOnlyByDrafts(all: Scan, uses: Uses, isChosen: (path: string)
   const drafts = paths.filter((path) => all.files.get(path)!.hiding?.reason === DRAFT);
   if (drafts.length === 0) return new Set();
   const isOwned = ({ path, kind }: Use): boolean =>
-    !all.files.get(path)!.isListed && !/(^|\/)structure\.json$/.test(path) && !uses.scenarios.has(path) && (kind === 'part' || !isPage(path));
+    !all.files.get(path)!.isListed &&
+    !/(^|\/)structure\.json$/.test(path) &&
+    !uses.scenarios.has(path) &&
+    (kind === 'part' || !isPage(path));
   const ofDrafts = uses.reach(drafts, isOwned, true);
   const isShown = (path: string): boolean => isChosen(path) && !all.files.get(path)!.hiding;
   const others = paths.filter((path) => !ofDrafts.has(path) && isShown(path));

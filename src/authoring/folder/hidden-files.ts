@@ -80,7 +80,14 @@ function hidingByPath(root: string, path: string, scenarioFolders: ScenarioFolde
   return unlisted ?? (drafts === undefined ? undefined : { reason: DRAFT, top: drafts });
 }
 
-function hidingOf(root: string, path: string, file: FoundFile, byContent: string | undefined, scenarioFolders: ScenarioFolders, draftFolders: ReadonlySet<string>): Hiding | undefined {
+function hidingOf(
+  root: string,
+  path: string,
+  file: FoundFile,
+  byContent: string | undefined,
+  scenarioFolders: ScenarioFolders,
+  draftFolders: ReadonlySet<string>,
+): Hiding | undefined {
   const byPath = hidingByPath(root, path, scenarioFolders, draftFolders);
   if (byContent && (!byPath || byContent !== DRAFT)) return { reason: byContent, top: path };
   const target = pathInside(root, file.source) ?? path;

@@ -6,15 +6,13 @@ import { dirname, posix } from 'node:path';
 import { decodePercent, matchesPathOrParent } from '#stdlib';
 import { isDraft } from './content.ts';
 import { BACKUP, UNLISTED_FOLDER } from './hidden-files.ts';
-import { linksIn } from './media.ts';
-import { commandWordsIn, isKustomization, kustomizationWords, scriptWords } from './named-files.ts';
+import { targetsIn } from './link-paths.ts';
+import { isKustomization, kustomizationWords, readWordsIn, scriptWords } from './named-files.ts';
 import { foldersAbove, isMarkdown, isPage, pathInside, relativePath, textOf } from './paths.ts';
 import { DRAFT, FOR_DRAFT, readAllowed, type Hiding, type Scan } from './scan.ts';
 import { matchesName } from './wildcards.ts';
 
 const SCENARIO_FILE = /"(?:file|text|intro|finish|background|foreground|verify|courseData|code)"\s*:\s*"([^"\n]+)"/g;
-/** Matches the links that `linksIn` skips. A URL may lead to the course's own repository. */
-const OTHER_LINK = /\bhref=["']([^"'#?\n]{1,500})|(https?:\/\/[^\s"'<>)#?`]{1,500})/g;
 
 /** A path or pattern in a published file. */
 interface Use {
@@ -27,13 +25,11 @@ interface Use {
 const isScenarioIndex = (path: string): boolean => posix.basename(path) === 'index.json';
 
 function linkTargetsIn(text: string): string[] {
-  const others = Array.from(text.matchAll(OTHER_LINK), ([, href, url]) => decodePercent(href ?? url!));
-  return [...linksIn(text).map(({ target }) => target), ...others].flatMap((target) => [
-    target,
-    `${target.replace(/\.html?$/, '')}.md`,
-    `${target}/README.md`,
-    `${target}/index.md`,
-  ]);
+  const { links, urls, pictures } = targetsIn(text);
+  // A URL may lead to the course's own repository.
+  return [...links, ...urls, ...pictures]
+    .map(decodePercent)
+    .flatMap((target) => [target, `${target.replace(/\.html?$/, '')}.md`, `${target}/README.md`, `${target}/index.md`]);
 }
 
 function usesIn(scan: Scan, path: string): Use[] {
@@ -47,7 +43,7 @@ function usesIn(scan: Scan, path: string): Use[] {
   const text = textOf(bytes);
   if (isMarkdown(path)) {
     if (isDraft(text)) return [];
-    return [...uses('command', commandWordsIn(text)), ...uses('link', linkTargetsIn(text))];
+    return [...uses('command', readWordsIn(text)), ...uses('link', linkTargetsIn(text))];
   }
   if (hiding && hiding.reason !== DRAFT) return [];
   const names = Array.from(text.matchAll(SCENARIO_FILE), ([, name]) => name!.replace(/\\+/g, '/'));
@@ -130,7 +126,9 @@ function indexed<Item>(items: readonly Item[], keyOf: (item: Item) => string): M
 
 /** Only a command that spells out its path publishes a draft, and only as a file. */
 function staysOut(scan: Scan, path: string, { kind, word }: Use): boolean {
-  const isDraftPage = scan.hidden.get(path)!.hiding.reason === DRAFT && (isPage(path) || isScenarioIndex(path));
+  const { reason } = scan.hidden.get(path)!.hiding;
+  if (reason === FOR_DRAFT) return true;
+  const isDraftPage = reason === DRAFT && (isPage(path) || isScenarioIndex(path));
   return isDraftPage && (kind !== 'command' || posix.basename(word) !== posix.basename(path) || isScenarioIndex(path));
 }
 

@@ -108,7 +108,14 @@ function scanMapped(context: Context, full: string, root: string): Scan {
     onFolder?.(root);
     const facts = { isListed: listed.has(basename(full)), isTracked: tracking.isTracked(full) };
     const found = { source: full, sizeBytes: statSync(full).size, isExecutable: false, ...facts, isUsed: facts.isTracked };
-    const scan: Scan = { files: new Map([[basename(full), found]]), leftOut: new Map(), hidden: new Map(), unchosen: new Map(), sharedOutputs: [], tracking };
+    const scan: Scan = {
+      files: new Map([[basename(full), found]]),
+      leftOut: new Map(),
+      hidden: new Map(),
+      unchosen: new Map(),
+      sharedOutputs: [],
+      tracking,
+    };
     if (isRefused(context, relativePath(folder, full), found)) leaveOut(scan, basename(full), REFUSED);
     else if (isPage(full) && !found.isListed && !found.isTracked && isDraft(optionalText(full))) leaveOut(scan, basename(full), DRAFT);
     return scan;

@@ -36,6 +36,9 @@ export const localCommandsIn = (line: string): string[] =>
     .replace(/ -- (?:'[^']*'|"[^"]*"|[^;&|<'"\n])*/g, ' ')
     .split(/[;&|\n]|\$\(/);
 
+/** Returns a command without what only lists, removes or writes files. */
+export const readingPartOf = (command: string): string => command.replace(/^\s*(ls|rm|touch|mkdir) .*|>>? *\S+/g, '');
+
 /** Returns the words that may be paths. A plain word, as in `kubectl get secret credentials`, counts only where a file is expected. */
 export function pathsIn(command: string): string[] {
   const quoted = Array.from(command.matchAll(/"([^"\n]*)"|'([^'\n]*)'/g), ([, double, single]) => double ?? single!);
@@ -66,7 +69,10 @@ export const withoutComments = (text: string): string => text.replace(/(?<!\S)#.
 
 export const isKustomization = (path: string): boolean => /(^|\/)(kustomization\.ya?ml|Kustomization)$/.test(path);
 export const kustomizationWords = (bytes: Buffer): string[] => pathsIn(withoutComments(textOf(bytes)));
-export const commandWordsIn = (markdown: string): string[] => wordsOf(commandsIn(markdown));
+const commandWordsIn = (markdown: string): string[] => wordsOf(commandsIn(markdown));
+
+export const readWordsIn = (markdown: string): string[] =>
+  commandsIn(markdown).flatMap(localCommandsIn).map(readingPartOf).flatMap(pathsIn);
 
 /** Returns what the pages, lessons, tasks, kustomizations and scenarios of a scan name. */
 export function mentionsIn(scan: Scan): Mentions[] {

@@ -162,7 +162,9 @@ function orderedPages(file: CourseFile, scan: Scan, content: Content, scenarios:
     const exists = [...scan.files.keys()].some((path) => isAtOrIn(path, name));
     return exists ? `"${name}" isn't a page or a folder of pages. Lessons and tasks go under "content".` : whyMissing(scan, name);
   }
-  const names = new Set([...pages, ...scenarios.paths, ...scan.hidden.keys(), ...scan.unchosen.keys()].flatMap((path) => [path, ...foldersAbove(path)]));
+  const names = new Set(
+    [...pages, ...scenarios.paths, ...scan.hidden.keys(), ...scan.unchosen.keys()].flatMap((path) => [path, ...foldersAbove(path)]),
+  );
   const unmatched = (file.pages ?? []).filter((name) => !names.has(name));
   if (unmatched.length > 0) throw new CourseError(unmatched.map((name) => file.problemAt(name, `pages: ${whyNoPage(name)}`)));
   return inReadingOrder(pages, file.pages, scenarios.paths);
@@ -177,7 +179,13 @@ function hiddenIn(scan: Scan, homeScan: Scan, nameOf: (path: string) => string):
   return hidden;
 }
 
-function unpublishedIn(scan: Scan, shown: readonly string[], homeScan: Scan, home: readonly string[], nameOf: (path: string) => string): Map<string, string> {
+function unpublishedIn(
+  scan: Scan,
+  shown: readonly string[],
+  homeScan: Scan,
+  home: readonly string[],
+  nameOf: (path: string) => string,
+): Map<string, string> {
   const reasons = [
     ...shown.map((path) => [path, scan.files.get(path)!.whyUnpublished] as const),
     ...home.map((path) => [nameOf(path), homeScan.files.get(path)!.whyUnpublished] as const),
@@ -219,7 +227,12 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const mapped = readMappings({ ...place, content, mentions, dropExcluded: selection.dropFromMapped });
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {}, ...partsOf(mapped) };
   const executables = executablesIn(homeScan, Object.entries(files));
-  const ofSettings = [...file.warnings, ...settingsWarnings(file, folder, filesFolder, homeScan), ...mapped.flatMap((one) => one.warnings), ...selection.warnings];
+  const ofSettings = [
+    ...file.warnings,
+    ...settingsWarnings(file, folder, filesFolder, homeScan),
+    ...mapped.flatMap((one) => one.warnings),
+    ...selection.warnings,
+  ];
   const nameOf = (path: string): string => relativePath(folder, join(filesFolder, path));
   const id = options.id ?? file.id;
   const derived = defaultId(folder, file);

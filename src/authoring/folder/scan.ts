@@ -47,7 +47,7 @@ export interface Scan {
   readonly leftOut: Map<string, string>;
   /** The files of `leftOut` that the author hid. One that nobody chose stays out even if the course uses it. */
   readonly hidden: Map<string, FoundFile & { readonly hiding: Hiding; readonly whyUnchosen?: string }>;
-  /** The other files that nobody chose. */
+  /** The other files that nobody chose, which `dev` and `check` may put back. */
   readonly unchosen: Map<string, FoundFile>;
   /** The output folders that hold the author's pages too, each with a slash at its end. */
   readonly sharedOutputs: string[];

@@ -51,9 +51,13 @@ function dropExcluded(scan: Scan, root: string, { filesFolder, file }: Place): v
 
 function requireGit({ isTrackedOnly, purpose }: Place, root: string, { isCheckout, failure }: Tracking): void {
   if (isTrackedOnly && !isCheckout)
-    throw new CourseError(`--tracked: ${root} isn't in a Git checkout.\nRun "git init" and "git add" your course's files, or leave out --tracked.`);
+    throw new CourseError(
+      `--tracked: ${root} isn't in a Git checkout.\nRun "git init" and "git add" your course's files, or leave out --tracked.`,
+    );
   if (failure !== undefined && (isTrackedOnly || purpose === 'build'))
-    throw new CourseError(`Git decides what a checkout publishes, but it can't list its files (${failure}).\nInstall Git and make "git status" work.`);
+    throw new CourseError(
+      `Git decides what a checkout publishes, but it can't list its files (${failure}).\nInstall Git and make "git status" work.`,
+    );
 }
 
 function rulesOf({ folder, filesFolder, file }: Place, scenarioFolders: ScenarioFolders): HidingRules {
@@ -89,7 +93,11 @@ function joined(place: Place, sources: readonly Source[]): { all: Scan; uses: Us
 /** Leaves out the files that aren't chosen, and hides those of drafts. Both are given by their paths in the course. */
 function withhold(place: Place, source: Source, whyUnchosen: (name: string) => string | undefined, ofDrafts: ReadonlySet<string>): void {
   const { scan, root, scenarioFolders } = source;
-  for (const [path, file] of scan.hidden) scan.hidden.set(path, { ...file, whyUnchosen: whyUnchosen(nameIn(place, root, path)) });
+  for (const [path, file] of scan.hidden) {
+    const reason = whyUnchosen(nameIn(place, root, path));
+    if (reason && place.isTrackedOnly) scan.hidden.delete(path);
+    else scan.hidden.set(path, { ...file, whyUnchosen: reason });
+  }
   for (const [path, file] of scan.files) {
     const name = nameIn(place, root, path);
     const reason = whyUnchosen(name);
@@ -97,7 +105,7 @@ function withhold(place: Place, source: Source, whyUnchosen: (name: string) => s
     const isOfDraft = ofDrafts.has(name) || ofDrafts.has(nameIn(place, file.source));
     if (reason) {
       leaveOut(scan, path, reason);
-      scan.unchosen.set(path, { ...file, whyUnpublished: reason });
+      if (!place.isTrackedOnly) scan.unchosen.set(path, { ...file, whyUnpublished: reason });
     } else if (isOfDraft && !isAskedFor(join(root, path), hiding, rulesOf(place, scenarioFolders))) {
       leaveOut(scan, path, FOR_DRAFT);
       scan.hidden.set(path, { ...file, hiding });
@@ -128,7 +136,10 @@ function missingFileWarnings({ purpose }: Place, all: Scan, uses: Uses, unchosen
     const needed = uses.of(file).filter(({ path, kind }) => unchosen.has(path) && (kind === 'command' || purpose === 'preview'));
     return Array.from(new Set(needed.map(({ path }) => path)), (path) => ({
       file,
-      line: optionalText(source).split('\n').findIndex((row) => row.includes(posix.basename(path))) + 1 || 1,
+      line:
+        optionalText(source)
+          .split('\n')
+          .findIndex((row) => row.includes(posix.basename(path))) + 1 || 1,
       message: `readers won't have "${path}" (${unchosen.get(path)})`,
       neverFails: true,
     }));
@@ -152,6 +163,7 @@ function dropFromMapped(place: Place, course: Source, unchosen: ReadonlyMap<stri
   const ofDrafts = usedOnlyByDrafts(all, uses, (name) => !whyUnchosen(name));
   withhold(place, source, whyUnchosen, ofDrafts);
   restoreUsed(scan, root, course.scan, !isOwn);
+  if (place.purpose === 'preview' && isOwn) restoreUnchosen(place, source, () => true);
   if (place.purpose !== 'build') restoreForPreview(scan, root, course.scan, !isOwn);
 }
 

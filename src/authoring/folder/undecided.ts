@@ -30,5 +30,8 @@ export function undecidedIn({ all, unchosen }: Selection, { folder, filesFolder,
     if (isMarkdown(path) && kindOf(textOf(bytes))) return file.content === undefined;
     return !whyAnswers(all, path, bytes) && (isForHome || hasPages || mentionsLabTag(textOf(bytes)));
   }
-  return open.map(([path]) => path).filter(wouldBePublished).sort();
+  return open
+    .map(([path]) => path)
+    .filter(wouldBePublished)
+    .sort();
 }

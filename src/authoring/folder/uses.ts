@@ -3,15 +3,13 @@
  * kustomizations, charts and Dockerfiles read. choice.ts and drafts.ts follow these.
  */
 import { posix } from 'node:path';
-import { matchesPathOrParent } from '#stdlib';
+import { decodePercent, matchesPathOrParent } from '#stdlib';
 import { frontMatterOf } from '../pages/front-matter.ts';
-import { isElsewhere } from '../pages/markdown/filter.ts';
-import { renderMarkdown } from '../pages/markdown/render.ts';
 import { scenarioPartsIn, type ScenarioParts } from '../scenarios/find-scenarios.ts';
 import { kindOf, originalOf } from './content.ts';
 import { embeddedPath } from './embeds.ts';
-import { pathsMeant } from './link-paths.ts';
-import { commandsIn, isKustomization, localCommandsIn, pathsIn, scriptText, withoutComments } from './named-files.ts';
+import { pathsMeant, targetsIn } from './link-paths.ts';
+import { commandsIn, isKustomization, localCommandsIn, pathsIn, readingPartOf, scriptText, withoutComments } from './named-files.ts';
 import { foldersAbove, isIndex, isMarkdown, isPage, textOf } from './paths.ts';
 import { FILE_BYTES_MAX, readAllowed, type Scan } from './scan.ts';
 import { matchesName } from './wildcards.ts';
@@ -24,8 +22,6 @@ const FOLDER_READERS: readonly (readonly [command: RegExp, names: readonly strin
   [/\bhelm /, ['Chart.yaml']],
   [/\b(docker|podman) .*\bbuild /, ['Dockerfile', '.dockerignore']],
 ];
-/** Matches what only lists, removes or writes files. */
-const NO_READING = /^\s*(ls|rm|touch|mkdir) .*|>>? *\S+/g;
 
 export interface Use {
   readonly path: string;
@@ -58,19 +54,6 @@ function patternsIn(command: string): string[] {
     ...applied.flatMap((folder) => MANIFESTS.map((name) => `${folder}/${depth}${name}`)),
     ...copied.flatMap(everythingIn),
   ].map((word) => posix.normalize(word.replace(/^~\//, '')));
-}
-
-/** Returns the targets that a page shows. Those in comments and code don't count. */
-function targetsIn(text: string): Record<'links' | 'urls' | 'embedded', string[]> {
-  const targets = { links: [] as string[], urls: [] as string[], embedded: [] as string[] };
-  const link = (target: string): undefined => void targets[isElsewhere(target) ? 'urls' : 'links'].push(target.replace(/[?#].*/, ''));
-  try {
-    renderMarkdown(text, { links: { link, picture: link, embedded: (target) => void targets.embedded.push(target) } });
-  } catch (error) {
-    // Publishing reports a page that is nested too deeply for the parser.
-    if (!(error instanceof RangeError)) throw error;
-  }
-  return targets;
 }
 
 export class Uses {
@@ -153,13 +136,19 @@ export class Uses {
       const folder = posix.dirname(path);
       const name = posix.basename(path);
       const add = (patterns: readonly string[]): void => {
-        for (const found of patterns.flatMap((pattern) => this.#filesAt(folder, pattern))) reading.uses.push({ path: found, kind: 'command' });
+        for (const found of patterns.flatMap((pattern) => this.#filesAt(folder, pattern)))
+          reading.uses.push({ path: found, kind: 'command' });
       };
       if (isPage(path)) this.#readPage(path, reading);
       else if (name === 'index.json') this.#readScenario(path, reading);
       else if (name === 'Chart.yaml') add(CHART_PARTS);
       else if (isKustomization(path))
-        add(plainWords(withoutComments(this.#text(path))).flatMap((word) => [word, ...FOLDER_READERS[0]![1].map((each) => `${word}/${each}`)]));
+        add(
+          plainWords(withoutComments(this.#text(path))).flatMap((word) => [
+            word,
+            ...FOLDER_READERS[0]![1].map((each) => `${word}/${each}`),
+          ]),
+        );
       else if (name === 'Dockerfile')
         for (const [, words] of this.#text(path).matchAll(/^(?:COPY|ADD) (?!--from)(.+)/gim)) {
           const sources = plainWords(words!).slice(0, -1);
@@ -172,15 +161,15 @@ export class Uses {
 
   #readPage(path: string, reading: Reading): void {
     const text = this.#text(path);
-    const { links, urls, embedded } = targetsIn(text);
-    const pictures = frontMatterOf(text).match(/[\w./-]{1,200}\.(png|jpe?g|gif|svg|webp|avif)\b/gi) ?? [];
+    const { links, pictures: urls, embedded } = targetsIn(text);
+    const covers = frontMatterOf(text).match(/[\w./-]{1,200}\.(png|jpe?g|gif|svg|webp|avif)\b/gi) ?? [];
     const add = (kind: Use['kind'], found: string | undefined): void => void (found && reading.uses.push({ path: found, kind }));
-    for (const target of [...links, ...pictures]) add('link', target && this.#linked(pathsMeant(path, target)));
-    for (const url of urls) add('link', this.#inRepository(url)[0]);
+    for (const target of [...links, ...covers]) add('link', target && this.#linked(pathsMeant(path, target)));
+    for (const url of urls) add('link', this.#inRepository(decodePercent(url))[0]);
     const shown = embedded.flatMap((target) => embeddedPath(this.scan, path, target) ?? []);
     // A lesson or task stays one without the page that shows it.
     for (const found of shown) add(/^(minutes|kind) *:/m.test(frontMatterOf(this.#text(found))) ? 'link' : 'part', found);
-    for (const original of kindOf(text) ? [path] : []) for (const found of this.#byOriginal.get(original) ?? []) add('part', found);
+    if (kindOf(text)) for (const translation of this.#byOriginal.get(path) ?? []) add('part', translation);
     this.#readCommands(path, commandsIn(text), reading);
   }
 
@@ -204,7 +193,7 @@ export class Uses {
         folders = [...new Set([...existing.slice(0, 1), ...starts])];
         continue;
       }
-      for (const pattern of patternsIn(command.replace(NO_READING, ''))) {
+      for (const pattern of patternsIn(readingPartOf(command))) {
         // A pattern matches in many folders, so only the likeliest one counts.
         const found = folders.map((each) => this.#filesAt(each, pattern)).filter(({ length }) => length > 0);
         const meant = [...(pattern.includes('*') ? (found[0] ?? []) : found.flat()), ...this.#inRepository(pattern)];
@@ -228,7 +217,9 @@ export class Uses {
   #afterRepository(word: string): string[] {
     const parts = word.split('/');
     const at = this.repository === undefined ? -1 : parts.indexOf(this.repository);
-    return at < 0 ? [] : parts.slice(at).flatMap((_, skipped) => this.homes.map((home) => posix.join(home, ...parts.slice(at + skipped + 1))));
+    return at < 0
+      ? []
+      : parts.slice(at).flatMap((_, skipped) => this.homes.map((home) => posix.join(home, ...parts.slice(at + skipped + 1))));
   }
 
   #inRepository(word: string): string[] {
@@ -244,7 +235,13 @@ export class Uses {
     if (this.scan.files.has(whole)) return [whole];
     if (!pattern.includes('*')) return [];
     const parts = whole.split('/');
-    const fixed = parts.slice(0, parts.findIndex((part) => part.includes('*'))).join('/') || '.';
+    const fixed =
+      parts
+        .slice(
+          0,
+          parts.findIndex((part) => part.includes('*')),
+        )
+        .join('/') || '.';
     return (this.#below.get(fixed) ?? []).filter((path) => {
       const names = path.split('/');
       return (parts.includes('**') || names.length === parts.length) && !isPage(path) && matchesPathOrParent(parts, names, matchesName);

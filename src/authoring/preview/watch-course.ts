@@ -42,9 +42,12 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles, 
       course.scenarios !== undefined && (path.endsWith('.json') || course.foundScenarios.owns(path));
     const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path) || isInScenario(path));
     const version = hashOf(
-      [labFiles['index.html'], course.copyRemotePictures, ...course.unpublished, ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join(
-        '\n',
-      ),
+      [
+        labFiles['index.html'],
+        course.copyRemotePictures,
+        ...course.unpublished,
+        ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`),
+      ].join('\n'),
     );
     const pages = await CourseSite.of(course, outlineOf(course), labFiles, downloads, LAB_PATH.slice(1));
     return { version, course, site: pages, labFiles, errors: problems.map(problemLine), warnings: warnings.map(problemLine) };

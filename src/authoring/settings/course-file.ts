@@ -128,7 +128,9 @@ export function readCourseFile(folder: string): CourseFile {
     warnings: text === '' ? [] : encodingWarnings(COURSE_FILE, readFileSync(source)),
     problemAt: (path, message) => ({
       file: COURSE_FILE,
-      line: places.findLast(({ name, value }) => normalized(typeof value === 'string' ? value : name.replace(/^publish\./, '')) === path)?.line ?? 1,
+      line:
+        places.findLast(({ name, value }) => normalized(typeof value === 'string' ? value : name.replace(/^publish\./, '')) === path)
+          ?.line ?? 1,
       message,
     }),
   };

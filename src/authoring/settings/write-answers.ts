@@ -12,9 +12,8 @@ export const answerLines = (answers: Answers): string[] => stringify(answers, { 
 export function withAnswers(text: string, answers: Answers): string {
   const document = parseDocument(text);
   const old = document.get('publish', true);
-  const around = isMap(old) ? old : document.contents;
-  if (around !== null && (!isMap(around) || around.flow)) {
-    if (!isMap(around)) document.contents = null;
+  const around = [old, document.contents].find(isMap);
+  if (around?.flow) {
     for (const [path, answer] of answers) document.setIn(['publish', path], answer);
     return document.toString({ lineWidth: 0 });
   }

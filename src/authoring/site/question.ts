@@ -38,7 +38,9 @@ export function undecidedNotice(course: FolderCourse, isVerbose = false): string
   if (entries.length === 0) return undefined;
   if (course.isCheckout)
     return [`Git doesn't track these files, so they're left out. To publish one, "git add" it:`, ...entries.map(labelOf)].join('\n  ');
-  const lines = entries.map((entry) => answerLines(new Map([[entry.name, true]])).join(' ') + (entry.paths.length > 1 ? ` # ${sizeOf(entry)}` : ''));
+  const lines = entries.map(
+    (entry) => answerLines(new Map([[entry.name, true]])).join(' ') + (entry.paths.length > 1 ? ` # ${sizeOf(entry)}` : ''),
+  );
   const place = course.publish.size > 0 ? `to "publish" in ${COURSE_FILE}` : `to ${COURSE_FILE}`;
   return [
     `The home page doesn't lead to these files, and ${COURSE_FILE} doesn't name them, so they're left out.`,
@@ -68,12 +70,14 @@ export async function askWhatToPublish(course: FolderCourse, isVerbose: boolean,
   output.write(`The home page doesn't lead to these files, and ${COURSE_FILE} doesn't name them:\n${list.join('')}`);
   output.write(`Anyone who opens the course can read what you publish. Your answer is saved in ${COURSE_FILE}.\n`);
   const lines = createInterface({ input, output, prompt: PROMPT });
+  let isOpen = true;
+  lines.once('close', () => (isOpen = false));
   lines.prompt();
   for await (const reply of lines) {
     const picked = pickedIn(reply, entries.length);
     if (!picked) {
       output.write(`Type "all", "none", or numbers from 1 to ${entries.length}.\n`);
-      lines.prompt();
+      if (isOpen) lines.prompt();
       continue;
     }
     lines.close();

@@ -19,7 +19,12 @@ export interface TeacherFiles {
 }
 
 /** `out` is a real path. `warn` gets the downloads that are left out. */
-export function readTeacherFiles(out: string, course: FolderCourse, isTrackedOnly: boolean, warn: (warning: Problem) => void): TeacherFiles {
+export function readTeacherFiles(
+  out: string,
+  course: FolderCourse,
+  isTrackedOnly: boolean,
+  warn: (warning: Problem) => void,
+): TeacherFiles {
   if (!isFolder(out)) return { files: {}, untracked: [] };
   const scan = scanFolder(out, { top: out, listed: new Set([EMBED_FILE, 'downloads']), tracking: readTracking(out) });
   for (const [path, { whyOnlyIfUsed }] of scan.files)

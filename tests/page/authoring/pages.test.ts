@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../src/command/serve/static-server.mjs';
-import { folderWith, writeFiles } from '../../unit/authoring/course-folder.ts';
+import { allChosen, writeFiles } from '../../unit/authoring/course-folder.ts';
 import { tabernetes } from '../../unit/command/tabernetes.ts';
 import { seriousViolations } from '../axe.ts';
 import { createProfile } from '../chromium.ts';
@@ -13,7 +13,7 @@ const DOT = Buffer.from('R0lGODlhAQABAAAAACwAAAAAAQABAAACAkwBADs=', 'base64');
 const LONG = 'Text\n\n'.repeat(60);
 
 test('pages turn in place, update, and open offline', STORY, async () => {
-  const folder = folderWith({
+  const folder = allChosen({
     'course.yaml': 'title: Course\nfiles: [dot.gif]',
     'README.md': `# Start\n${LONG}[Far](<a, ü/b.md#far>)\n\n- [ ] Read\n\n> [!TIP]\n> \`\`\`yaml\n> a: 1 # b\n> \`\`\``,
     'a, ü/b.md': `# Second\n${LONG}## Far\n${LONG}`,

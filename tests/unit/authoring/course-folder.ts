@@ -3,7 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { onTestFinished } from 'vitest';
+import { zipEntries } from '#stdlib/zip';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -53,6 +55,22 @@ export function folderWith(files: Files): string {
   mkdirSync(folder);
   writeFiles(folder, files);
   return folder;
+}
+
+export const PUBLISH_ALL = 'publish: { .: true }';
+
+/** A folder whose course.yaml chooses every file, so that only the other rules leave any out. */
+export const allChosen = (files: Files): string =>
+  folderWith({ ...files, 'course.yaml': `${String(files['course.yaml'] ?? '')}\n${PUBLISH_ALL}` });
+
+/** Returns the numbers of the markers in a file, in its base64, and in the archives that it holds, with their files' names. */
+export function markersIn(bytes: Buffer, marker = /marker(\d+)x/g): number[] {
+  const text = bytes.toString('latin1');
+  const inside = (content: Uint8Array | string): number[] => markersIn(Buffer.from(content), marker);
+  if (text.startsWith('PK\x03\x04')) return [...zipEntries(bytes)].flatMap((entry) => [...inside(entry.path), ...inside(entry.read())]);
+  if (text.startsWith('\x1f\x8b')) return inside(gunzipSync(bytes));
+  const encoded = Array.from(text.matchAll(/base64(?:,|":")([\w+/=]+)/g), ([, run]) => inside(Buffer.from(run!, 'base64')));
+  return [...Array.from(text.matchAll(marker), ([, number]) => Number(number)), ...encoded.flat()];
 }
 
 export const git = (cwd: string, ...args: string[]): string =>

@@ -9,7 +9,7 @@ import type { Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
 import { startPreview } from '../../../../src/command/dev.mjs';
 import { oldScenario } from '../../../fixtures/old-data/index.ts';
-import { folderWith } from '../../../unit/authoring/course-folder.ts';
+import { allChosen } from '../../../unit/authoring/course-folder.ts';
 import { collectErrors, createProfile } from '../../chromium.ts';
 import { step, STORY } from '../../story.ts';
 
@@ -46,7 +46,7 @@ until test -f /root/first; do sleep 1; done; echo ended >> /root/log`,
 };
 
 async function openSite(files: Record<string, string>) {
-  const preview = await startPreview(folderWith(files), resolve('dist'), { port: '0' }, (text) => expect.fail(text));
+  const preview = await startPreview(allChosen(files), resolve('dist'), { port: '0' }, (text) => expect.fail(text));
   const profile = await createProfile();
   const { context, page } = await profile.launch({ viewport: { width: 1280, height: 720 } });
   onTestFinished(() => context.close().then(preview.close).then(profile.remove));

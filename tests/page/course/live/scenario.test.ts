@@ -6,7 +6,7 @@
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startPreview } from '../../../../src/command/dev.mjs';
-import { folderWith } from '../../../unit/authoring/course-folder.ts';
+import { allChosen } from '../../../unit/authoring/course-folder.ts';
 import { collectErrors, createProfile } from '../../chromium.ts';
 import { step, STORY } from '../../story.ts';
 
@@ -27,7 +27,7 @@ docker run shop:1; kubectl -n shop create configmap made
 `;
 
 test('a scenario is set up, solved by clicks, checked and started over', STORY, async () => {
-  const folder = folderWith({
+  const folder = allChosen({
     'shop/index.json': JSON.stringify(SCENARIO),
     'shop/intro.md': 'Welcome.',
     'shop/setup.sh': 'kubectl create namespace shop',

@@ -67,7 +67,7 @@ test('tabernetes serves the lab, and explains what it refuses', async () => {
 });
 
 test('it builds a course in every format, and has the schema and the examples', async () => {
-  const course = folderWith({ 'course.yaml': 'id: k8s', 'web.yaml': '', 'lesson.md': LESSON });
+  const course = folderWith({ 'course.yaml': 'id: k8s\nfiles: [web.yaml]\ncontent: [lesson.md]', 'web.yaml': '', 'lesson.md': LESSON });
   await run(course, process.execPath, installed('lib/command.js'), 'build', '--out', 'lab', '--format', 'site,zip,scorm,single');
   const paths = readdirSync(join(course, 'lab'), { recursive: true, encoding: 'utf8' });
   expect(paths).toEqual(expect.arrayContaining(['live.js', 'tabernetes-site.zip', 'tabernetes-k8s-scorm-1.2.zip']));

@@ -24,7 +24,7 @@ const COURSE_PAGE = html('<script src="/lab/live.js" defer></script><pre>cat not
 async function openSite(trailingSlash?: boolean, options?: LaunchOptions) {
   const course = folderWith({
     'note.txt': 'first edition\n',
-    'course.yaml': 'cluster: { workers: 1 }\nrepository: https://example.org/a/b',
+    'course.yaml': 'cluster: { workers: 1 }\nfiles: [note.txt]\nrepository: https://example.org/a/b',
   });
   const site = folderWith({ 'index.html': COURSE_PAGE });
   const built = { site: resolve(process.env['LAB_DIST'] ?? 'dist'), singleFile: async () => '' };

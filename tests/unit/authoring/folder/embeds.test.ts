@@ -6,14 +6,14 @@ import type { CourseManifest } from '#course';
 import { unzipSync } from 'fflate';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { FIGURE, folderWith, LESSON, TASK, type Files } from '../course-folder.ts';
+import { FIGURE, allChosen, LESSON, TASK, type Files } from '../course-folder.ts';
 
 const GERMAN =
   '---\ntitle: Eine Notiz\n---\n\nWohin?\n\n```act\nsays: Speichern\n```\n\n```checks\nsaved: kubectl speichert\n```\n\n### Why\n\nIn etcd mit {{ etcd.running }} Member.\n';
 const tag = (attributes: string): string => `# Page\n\n<tabernetes-lab ${attributes}>\n`;
 
 function run(files: Files, ...options: string[]) {
-  const folder = folderWith(files);
+  const folder = allChosen(files);
   return { out: join(folder, 'out'), printed: tabernetes('build', folder, '--out', join(folder, 'out'), ...options) };
 }
 

@@ -7,7 +7,7 @@ import { readCourse } from '#authoring';
 import { outlineOf } from '../../../../src/authoring/pages/outline.ts';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { checkout, folderWith, hasLinks, LESSON, type Files } from '../course-folder.ts';
+import { checkout, allChosen, hasLinks, LESSON, type Files } from '../course-folder.ts';
 
 const sh = (commands: string): string => `~~~sh\n${commands}\n~~~\n`;
 const index = (details: object = {}, title?: string): string => JSON.stringify({ title, details, backend: { imageid: 'ubuntu' } });
@@ -25,7 +25,7 @@ const EXAM: Files = {
   ...empty('exam/map.png exam/solution.md exam/k8s/pod.yaml exam/k8s/pod.yaml~'),
 };
 
-const read = (files: Files) => readCourse(folderWith(files), { purpose: 'build' });
+const read = (files: Files) => readCourse(allChosen(files), { purpose: 'build' });
 const homeOf = async (files: Files): Promise<string[]> => Object.keys(await (await read(files)).read('files'));
 
 async function buildPages(folder: string) {
@@ -77,7 +77,7 @@ test.each<[string, () => string]>([
     "lists only what isn't committed",
     () => checkout({ 'exam/index.json': index(), 'structure.json': structure('a') }, { 'a/index.json': index() }),
   ],
-  ['has a typo', () => folderWith({ ...EXAM, 'structure.json': structure('wek1') })],
+  ['has a typo', () => allChosen({ ...EXAM, 'structure.json': structure('wek1') })],
 ])('a structure.json that %s still hides', async (name, folder) => {
   const { output, site } = await buildPages(folder());
   expect(Object.keys(site).filter((path) => path.startsWith('exam'))).toEqual([]);
@@ -86,7 +86,7 @@ test.each<[string, () => string]>([
 });
 
 test.runIf(hasLinks)("a link doesn't publish what is hidden", async () => {
-  const folder = folderWith(EXAM);
+  const folder = allChosen(EXAM);
   symlinkSync('exam/solution.md', join(folder, 'notes.md'));
   expect((await readCourse(folder, { purpose: 'build' })).hidden.has('notes.md')).toBe(true);
 });
@@ -101,7 +101,7 @@ test('drafts stay out of a build with their pictures and translations, but can b
   };
   const course = await read(files);
   expect([course.pages, course.content, Object.keys(await course.read('files'))]).toEqual([['b.md'], [], ['b.md']]);
-  const preview = await readCourse(folderWith(files));
+  const preview = await readCourse(allChosen(files));
   expect(outlineOf(preview).map(({ whyWithheld }) => whyWithheld)).toEqual(['draft', 'draft', undefined]);
   expect([preview.warnings, '_drafts/c.yaml' in (await preview.read('files'))]).toEqual([[], true]);
   expect((await read({ ...files, 'course.yaml': 'files: [., a.md, _drafts]' })).pages).toEqual(['_drafts/c.md', 'a.md', 'b.md']);
@@ -132,7 +132,7 @@ test("a mapped repository's structure.json hides its scenarios", async () => {
 });
 
 test('courses keep their titles, and a repeated entry gets a warning that fails no check', async () => {
-  const folder = folderWith({
+  const folder = allChosen({
     'course.yaml': 'title: Both',
     'structure.json': '{"items": [{"path": "a", "title": "Basics"}, {"path": "b"}]}',
     'a/one/index.json': index({}, 'Pods'),
@@ -167,6 +167,6 @@ test.each<[Files, string[]]>([
 
 test('a long list of hidden files gets one line for each folder', async () => {
   const many = Object.fromEntries(Array.from({ length: 50 }, (_, at) => [`exam/k8s/${at}.yaml`, '']));
-  const { output } = await buildPages(folderWith({ ...EXAM, ...many }));
+  const { output } = await buildPages(allChosen({ ...EXAM, ...many }));
   expect(output).toContain("\n  56 files in exam/ (scenario that structure.json doesn't list)\n  exam/k8s/pod.yaml~ (backup file)\n");
 });

@@ -21,7 +21,7 @@ async function published(...args: Parameters<typeof readCourse>) {
 test.each([
   [{ tracked: true }, ['a.yaml', 'listed.yaml']],
   [{ pages: true }, ['a.yaml', 'listed.yaml']],
-  [{}, ['a.yaml', 'answers.txt', 'listed.yaml']],
+  [{ purpose: 'build' as const }, ['a.yaml', 'listed.yaml']],
 ])('with %j, a mapped clone publishes %j, also in the home directory', async (options, paths) => {
   const folder = checkout({ 'course.yaml': `${CODE}files: [code, code/listed.yaml]`, '.gitignore': 'code' }, { 'code/a.yaml': '' });
   git(join(folder, 'code'), 'init');

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { zipEntries } from '#stdlib/zip';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { folderWith, hasLinks, KUBECONFIG, LESSON, TASK, writeFiles } from '../course-folder.ts';
+import { allChosen, folderWith, hasLinks, KUBECONFIG, LESSON, TASK, writeFiles } from '../course-folder.ts';
 
 const PNG = Buffer.from([0x89, 0x50, 0, 0]);
 const run = (folder: string, ...options: string[]): Promise<string> =>
@@ -26,7 +26,7 @@ const urlsIn = (html: string): string[] => Array.from(html.matchAll(/(?:href|src
 
 test('pages get titles, the order of course.yaml, and links to their neighbors', async () => {
   const { part } = await build(
-    folderWith({
+    allChosen({
       'course.yaml': 'title: A <b>\nlanguage: de\ntexts: de.json\npages: [labs, z.md, labs/1.md]',
       'de.json': '{"site.previous": "<Davor>"}',
       'my-notes.md': 'Text',
@@ -58,7 +58,7 @@ test.each([
   ['../tabernetes/c.md', '../tabernetes-course/c.html'],
 ])('a link to %s leads to %s', async (written, url) => {
   const { part, files } = await build(
-    folderWith({
+    allChosen({
       ...{ 'README.md': '', 'docs/a.md': `# A\n[link](${written})`, 'docs/b.md': '', 'docs/public/logo.png': PNG, 'l.md': LESSON },
       ...{ 'Größe, (1)/a b.md': '# Größe\n# Größe', 'k8s/pod.yaml': 'kind: Pod', 'tabernetes/c.md': '' },
     }),
@@ -70,7 +70,7 @@ test.each([
 
 test('links publish pictures and views of files, and nothing that is private, outside or able to run', async () => {
   const targets = ['../outside.png', '%2e%2e/outside.png', '..\\outside.png', 'link.png', '.env', 'config', 'draft.md', 'secret/a.png'];
-  const folder = folderWith({
+  const folder = allChosen({
     'course.yaml': 'repository: https://github.com/o/n\nfiles: { exclude: [secret] }',
     'README.md': `![](a.png) ![](https://github.com/o/n/raw/main/b.png) ![](c.svg) [d](d.html)\n${targets.map((each) => `[x](${each})`).join('\n')}`,
     ...{ 'a.png': PNG, 'b.png': PNG, 'unused.png': PNG, '../outside.png': PNG, 'secret/a.png': PNG, '.env': '', config: KUBECONFIG },
@@ -88,7 +88,7 @@ test('links publish pictures and views of files, and nothing that is private, ou
 test('in a checkout, only tracked files and those that course.yaml names are published', async () => {
   const folder = folderWith({ 'a.md': '![](new.png)', 'labs/1.md': '' });
   execFileSync('git', ['init'], { cwd: folder, stdio: 'pipe' });
-  expect(await run(folder)).toMatch(/^1: .*Run "git add"/);
+  expect(await run(folder)).toMatch(/^1: .*no Markdown pages.*"git add" it:\n {2}a.md/s);
   execFileSync('git', ['add', '.'], { cwd: folder });
   const course = 'pages: [named.md, labs]\nlanguage: fr\ntexts: fr.json\nfiles: [., vendor]\ndownloads: { https://old.example.com: . }';
   writeFiles(folder, { 'labs/private.md': '' });
@@ -99,14 +99,14 @@ test('in a checkout, only tracked files and those that course.yaml names are pub
     Array.from(zipEntries(Object.entries(files).find(([path]) => path.includes(part))![1]), ({ path }) => path);
   expect(pathsIn('course-files')).toEqual(['a.md', 'labs/1.md', 'named.md', 'vendor/x']);
   expect(pathsIn('course-url')).toEqual(['a.md', 'labs/1.md']);
-  expect(output).toContain("notes.md:1: this isn't published as a page (not tracked by Git)");
+  expect(output).toContain('"git add" it:\n  labs/private.md\n  notes.md\n  y');
 });
 
 test('a second build removes old pages, keeps embed.json, and changes the service worker', async () => {
-  const folder = folderWith({ 'course.yaml': 'files: [k]', k: '', 'a.md': 'one', 'b.md': '' });
+  const folder = allChosen({ 'course.yaml': 'files: [k]', k: '', 'a.md': 'one', 'b.md': '' });
   const first = await build(folder);
   expect((await build(folder)).files).toEqual(first.files);
-  writeFiles(folder, { 'course.yaml': 'files: { include: [k], exclude: [b.md] }', 'out/tabernetes/embed.json': '{"a":1}' });
+  writeFiles(folder, { 'course.yaml': 'files: [k]\npublish: { a.md: true, b.md: false }', 'out/tabernetes/embed.json': '{"a":1}' });
   const { own, files } = await build(folder, '--format', 'site,zip');
   expect(own).toEqual(['a.html', 'index.html']);
   expect(files['service-worker.js']).not.toEqual(first.files['service-worker.js']);
@@ -115,18 +115,18 @@ test('a second build removes old pages, keeps embed.json, and changes the servic
 });
 
 test("a build doesn't remove the author's copy of a picture that it no longer needs", async () => {
-  const folder = folderWith({ 'a.md': '![](a.png)', 'a.png': PNG, 'out/a.png': PNG });
+  const folder = allChosen({ 'a.md': '![](a.png)', 'a.png': PNG, 'out/a.png': PNG });
   await build(folder);
   writeFiles(folder, { 'a.md': '' });
   expect((await build(folder)).own).toContain('a.png');
 });
 
 test('a folder may be named like a page', async () =>
-  expect((await build(folderWith({ 'a.md': '', 'a.html/b.md': '' }))).own).toEqual(['a-2.html', 'a.html/b.html', 'index.html']));
+  expect((await build(allChosen({ 'a.md': '', 'a.html/b.md': '' }))).own).toEqual(['a-2.html', 'a.html/b.html', 'index.html']));
 
 test.each(['NUMBER.md', 'NUMBER/a.md'])('only the home page of a large course lists each %s', async (name) => {
   const paths = Array.from({ length: 200 }, (_, at) => name.replace('NUMBER', String(at)));
-  const { part } = await build(folderWith(Object.fromEntries(paths.map((path) => [path, '']))));
+  const { part } = await build(allChosen(Object.fromEntries(paths.map((path) => [path, '']))));
   expect(urlsIn(part('index.html', 'nav class="contents'))).toHaveLength(200);
   const contents = part(paths[100]!.replace('.md', '.html'), 'nav class="contents');
   expect(urlsIn(contents)).toHaveLength(152);
@@ -134,7 +134,7 @@ test.each(['NUMBER.md', 'NUMBER/a.md'])('only the home page of a large course li
 });
 
 test("a scenario's pages can be linked by their files and work offline, and a build without pages says that it lacks them", async () => {
-  const folder = folderWith({
+  const folder = allChosen({
     'README.md': '[Step](s/one/text.md)',
     's/index.json': '{"details": {"intro": {"text": "a.md"}, "steps": [{"text": "one/text.md"}]}}',
     ...{ 's/a.md': '', 's/one/text.md': '' },
@@ -151,26 +151,26 @@ test.each([
   [{ a: '' }, [], /^1: .*has no Markdown pages/],
   [{ 'a.md': '', 'course.yaml': 'pages:\n- a.md\n- b' }, [], /^1: course.yaml:3: pages: no file matches "b"/],
   [{ 'a.md': '', 'course.yaml': 'pages: [../a.md]' }, [], /^1: course.yaml:1: .*inside the course's folder/],
-])('%j with %j is refused', async (files, options, message) => expect(await run(folderWith(files), ...options)).toMatch(message));
+])('%j with %j is refused', async (files, options, message) => expect(await run(allChosen(files), ...options)).toMatch(message));
 
 test('pages that need a site generator get one warning', async () => {
-  const { output } = await build(folderWith({ 'a.md': '# A\n\n<Video />', 'b.md': '{{< note >}}', 'c.md': '<pod-name>' }));
+  const { output } = await build(allChosen({ 'a.md': '# A\n\n<Video />', 'b.md': '{{< note >}}', 'c.md': '<pod-name>' }));
   expect(output.match(/.*site generator.*/g)).toEqual([expect.stringContaining('a.md:3: "<Video" needs a site generator (2 pages')]);
 });
 
 test("the contents and Next leave out the repository's own files, unless course.yaml lists them", async () => {
   const files = { 'README.md': '[a](CLAUDE.md)', 'CLAUDE.md': '', '1-todos.md': '# TODOs', 'security.md': '', 'x/TODO.md': '' };
-  const plain = await build(folderWith(files));
+  const plain = await build(allChosen(files));
   expect(urlsIn(plain.part('index.html', 'nav class="contents'))).toEqual(['./', 'security.html', 'x/TODO.html']);
   expect(urlsIn(plain.part('index.html', 'main'))).toEqual(['CLAUDE.html', 'security.html']);
   expect(plain.output).toMatch(/Reading order: by path.*\nNot in the contents: 1-todos.md, CLAUDE.md /);
-  const listed = await build(folderWith({ ...files, 'course.yaml': 'pages: [README.md, CLAUDE.md]' }));
+  const listed = await build(allChosen({ ...files, 'course.yaml': 'pages: [README.md, CLAUDE.md]' }));
   expect(urlsIn(listed.part('index.html', 'nav class="neighbors'))).toEqual(['CLAUDE.html']);
   expect(listed.output).not.toContain('Reading order');
 });
 
 test("a repeated title gets the folder's name, or else the file's", async () => {
-  const { part } = await build(folderWith({ 'jobs/a.md': '# Hints', 'pods/a.md': '# Hints', 'x/one.md': '# Lab', 'x/two.md': '# Lab' }));
+  const { part } = await build(allChosen({ 'jobs/a.md': '# Hints', 'pods/a.md': '# Hints', 'x/one.md': '# Lab', 'x/two.md': '# Lab' }));
   expect(part('pods/a.html', 'title')).toContain('Hints (Pods) ·');
   expect(part('pods/a.html', 'nav class="neighbors')).toMatch(/Hints \(Jobs\).*Lab \(One\)/);
   expect(part('pods/a.html', 'nav class="contents')).toContain('Lab (Two)');
@@ -178,7 +178,7 @@ test("a repeated title gets the folder's name, or else the file's", async () => 
 });
 
 test('the summary says when the ID comes from an origin on disk', async () => {
-  const folder = folderWith({ 'a.md': '' });
+  const folder = allChosen({ 'a.md': '' });
   for (const command of ['init -q', 'add .', 'remote add origin /mirror/repo']) execFileSync('git', command.split(' '), { cwd: folder });
   expect((await build(folder)).output).toContain("Course ID: repo-6517c91f (from the last name in the path of Git's origin");
 });
@@ -186,7 +186,7 @@ test('the summary says when the ID comes from an origin on disk', async () => {
 test('a link keeps the heading or the place that it names, and a missing heading gets a warning', async () => {
   const targets = ['setup.md#clean-up', 'setup.md#step-1-install', 'setup.md#gone', 'slides.pdf#page=2', 't.md', 'tabernetes/?speed=2'];
   const { part, output } = await build(
-    folderWith({
+    allChosen({
       'a.md': targets.map((target) => `[x](${target})`).join('\n'),
       'setup.md': '# Setup\n## Step 1 - Install\n## Clean up',
       'slides.pdf': PNG,
@@ -206,7 +206,7 @@ test('a link keeps the heading or the place that it names, and a missing heading
 
 test("a page's frame has its headings, the contents by folder, and the ways to the home page and the lab", async () => {
   const { part } = await build(
-    folderWith({
+    allChosen({
       'README.md': '# Course',
       'day-1/a.md': '# Pods\n## Create\n### With YAML\n#### Details\n## Delete',
       'day-1/README.md': '# Monday',
@@ -234,7 +234,7 @@ test("a page's frame has its headings, the contents by folder, and the ways to t
 });
 
 test('a linked folder lists its own files and subfolders, and a file is shown with its text', async () => {
-  const { part } = await build(folderWith({ 'a.md': '[x](k8s)', 'k8s/notes.txt': 'a < b', 'k8s/more/b.txt': '', 'k8s-old/c.txt': '' }));
+  const { part } = await build(allChosen({ 'a.md': '[x](k8s)', 'k8s/notes.txt': 'a < b', 'k8s/more/b.txt': '', 'k8s-old/c.txt': '' }));
   expect(urlsIn(part('k8s/index.html', 'article')).sort()).toEqual(['more/', 'notes.txt.html']);
   expect(part('k8s/notes.txt.html', 'code')).toContain('>a &#60; b\n<');
 });
@@ -243,7 +243,7 @@ const OWN = 'https://github.com/o/n';
 
 async function urlsOf(settings: string, written: readonly string[]) {
   const { part, own, output } = await build(
-    folderWith({
+    allChosen({
       'course.yaml': settings,
       ...{ 'README.md': '', 'a.md': written.join('\n'), 'labs/README.md': '', 'labs/a b.md': '# A\n## Clean up', 'l.md': LESSON },
       ...{ 'k8s/pod.yaml': 'kind: Pod', 'k8s/a.png': PNG, 'draft.md': '---\ndraft: true\n---\n', 'secret/README.md': '' },
@@ -286,14 +286,16 @@ test("a picture in the course's repository is the local file", async () => {
 });
 
 test("it turns off Jekyll, unless the output folder has the author's own Markdown", async () => {
-  const folder = folderWith({ 'a.md': '' });
+  const folder = allChosen({ 'a.md': '' });
   await build(folder);
   expect(Object.keys((await build(folder)).files)).toContain('.nojekyll');
-  expect(Object.keys((await build(folderWith({ 'a.md': '', 'out/blog.md': '' }))).files)).not.toContain('.nojekyll');
+  expect(Object.keys((await build(allChosen({ 'a.md': '', 'out/blog.md': '' }))).files)).not.toContain('.nojekyll');
 });
 
 test.each([
   [{ 'course.YML': 'title: A' }, /^1: .*Rename course.YML to course.yaml/],
   [{ 's/index.JSON': '{"backend": {"imageid": "ubuntu"}}' }, /^0.*s\/index.JSON:1: rename this to index.json/s],
   [{ 's/index.json': '\n' }, /^0.*s\/index.json:1: this is empty/s],
-])('%j is not ignored', async (files, message) => expect(await run(folderWith({ 'a.md': '', ...files }))).toMatch(message));
+])('%j is not ignored', async (files, message) =>
+  expect(await run('course.YML' in files ? folderWith(files) : allChosen({ 'a.md': '', ...files }))).toMatch(message),
+);

@@ -7,7 +7,7 @@ import { startPreview } from '../../../../src/command/dev.mjs';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { PictureDownloads } from '../../../../src/authoring/pages/remote-pictures.ts';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { folderWith, smallSite, writeFiles, type Files } from '../course-folder.ts';
+import { allChosen, smallSite, writeFiles, type Files } from '../course-folder.ts';
 
 const PNG = Buffer.from('\x89PNG\r\n\x1a\n', 'latin1');
 const SVG = '<?xml version="1.0"?>\n<!-- A -->\n<!DOCTYPE svg PUBLIC "a" "b">\n<svg onload="go()"/>';
@@ -36,7 +36,7 @@ async function startHost() {
 }
 
 async function build(files: Files) {
-  const folder = folderWith(files);
+  const folder = allChosen(files);
   const output = await tabernetes('build', folder, '--pages', '--out', join(folder, 'out'));
   expect(output).toMatch(/^0/);
   return { output, warnings: output.match(/(?<=Warning: ).*/g) ?? [], site: filesOf(join(folder, 'out')) as Record<string, Buffer> };
@@ -101,7 +101,7 @@ test('six downloads run at once, each for 30 s, and all for five minutes', async
 
 test('the preview shows the same, and downloads nothing again after a save', async () => {
   const { host, requests } = await startHost();
-  const folder = folderWith({ 'a.md': `![](${host}/a)\n![](${host}/gone)` });
+  const folder = allChosen({ 'a.md': `![](${host}/a)\n![](${host}/gone)` });
   const { url, close } = await startPreview(folder, smallSite(), { port: '0' }, () => undefined);
   onTestFinished(close);
   const page = async (): Promise<string> => (await fetch(`${url}a.html`)).text();

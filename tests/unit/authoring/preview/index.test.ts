@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { startPreview } from '../../../../src/command/dev.mjs';
-import { folderWith, KUBECONFIG, LESSON, smallSite, writeFiles, type Files } from '../course-folder.ts';
+import { checkout, folderWith, git, KUBECONFIG, LESSON, smallSite, writeFiles, type Files } from '../course-folder.ts';
 
-async function preview(files: Files) {
-  const [folder, printed] = [folderWith(files), [] as string[]];
+async function preview(files: Files, create = folderWith) {
+  const [folder, printed] = [create(files), [] as string[]];
   const { url, close } = await startPreview(folder, smallSite(), { port: '0' }, (line) => void printed.push(line));
   onTestFinished(close);
   const request = (path: string, host = 'localhost'): Promise<string> =>
@@ -21,7 +21,7 @@ async function preview(files: Files) {
   return { folder, printed, url, request };
 }
 
-test('it serves only what a build would publish, and only to this computer', async () => {
+test('it serves only what a build could publish, and only to this computer', async () => {
   const { url, request } = await preview({
     '../outside': '',
     '.env': '',
@@ -38,7 +38,7 @@ test('it serves only what a build would publish, and only to this computer', asy
   for (const path of ['/', '/_lab/page/a.js']) expect(await request(path, 'other.example')).toMatch(/^403/);
   for (const path of ['/a/', '/a/README.md']) expect(await request(path)).toMatch(/^200.*live\.js.*reload\.js.*<h1 id="hi">Hi/s);
   expect(await request('/a')).toBe('302 /a/ ');
-  expect(await request('/')).toMatch(/class="listing".*href="a\/">Hi<.*href="_lab\/\?lesson=l\.md">Pods</s);
+  expect(await request('/')).toMatch(/class="listing".*href="a\/">Hi \(not published\)<.*href="_lab\/\?lesson=l\.md">Pods \(not/s);
   expect(await request('/a.html')).toMatch(/^200 text\/plain/);
   expect(await request('/a/map.jpg')).toBe('200 image/jpeg picture');
   expect(await request('/?speed=2')).toBe('302 /_lab/?speed=2 ');
@@ -54,6 +54,17 @@ test('it shows broken links and drafts, and suggests a reset when the cluster ch
   writeFiles(folder, { 'course.yaml': 'cluster: { addons: [ingress] }' });
   await expect.poll(() => printed.at(-1)).toContain('Reset cluster');
   expect(await request('/a.html')).not.toContain(/data-cluster="\w+"/.exec(before)![0]);
+});
+
+test("it marks what a build won't publish, until Git tracks it", async () => {
+  const { folder, request } = await preview({ 'README.md': '`cat a.yaml`', 'a.yaml': '', 'b.md': '' }, (files) =>
+    checkout({ '.keep': '' }, files),
+  );
+  git(folder, 'add', 'README.md');
+  await expect.poll(() => request('/')).toMatch(/readers won.*a\.yaml.*Not published<.*<li>a\.yaml, b\.md \(not tracked by Git\)/s);
+  expect(await request('/b.html')).toContain('publish this page (not tracked by Git)');
+  git(folder, 'add', '.');
+  await expect.poll(() => request('/')).not.toMatch(/not published/i);
 });
 
 test('it follows atomic saves and new folders, and recovers from a mistake', async () => {

@@ -6,7 +6,7 @@ import { readCourse } from '../../../../src/authoring/folder/read-course.ts';
 import { renderMarkdown } from '../../../../src/authoring/pages/markdown/render.ts';
 import { outlineOf } from '../../../../src/authoring/pages/outline.ts';
 import { withScenarios } from '../../../../src/authoring/scenarios/publish.ts';
-import { folderWith, hasLinks, LESSON, writeFiles, type Files } from '../course-folder.ts';
+import { allChosen, folderWith, hasLinks, LESSON, writeFiles, type Files } from '../course-folder.ts';
 
 const index = (details: object, more: object = {}): string => JSON.stringify({ details, backend: { imageid: 'ubuntu' }, ...more }, null, 1);
 const read = async (files: Files) => withScenarios(await readCourse(folderWith(files)));
@@ -129,11 +129,12 @@ test('no name reaches outside the course’s folder', async () => {
 });
 
 test('lessons and drafts become neither pages nor assets', async () => {
-  const course = await read({
-    's/index.json': index({ intro: { text: '../l.md' }, steps: [{ text: '../d.md' }], assets: { host01: [{ file: '../../*.md' }] } }),
+  const folder = allChosen({
+    's/index.json': index({ intro: { text: '../l.md' }, assets: { host01: [{ file: '../../*.md' }, { file: '../../d.md' }] } }),
     'l.md': LESSON,
     'd.md': '---\ndraft: true\n---\nUnfinished',
   });
+  const course = withScenarios(await readCourse(folder, { purpose: 'build' }));
   expect(course.foundScenarios.playable.get('s/index.json')).toMatchObject({ pages: [{ text: '' }], assets: [] });
   expect(warningsOf(course).join()).toMatch(/"l.md" is left out \(lesson or task\).*"d.md" is left out \(draft\)/);
 });

@@ -7,7 +7,7 @@ import type { CourseManifest } from '#course';
 import { zipEntries } from '#stdlib/zip';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { folderWith, LESSON, TASK, writeFiles } from '../course-folder.ts';
+import { allChosen, LESSON, TASK, writeFiles } from '../course-folder.ts';
 
 async function build(folder: string, out: string, ...options: string[]): Promise<Record<string, Buffer>> {
   expect(await tabernetes('build', folder, '--files', '.', '--out', join(folder, out), ...options)).toMatch(/^0/);
@@ -19,7 +19,7 @@ const unzip = (zip: Uint8Array | undefined) =>
 const manifestOf = (page: unknown): CourseManifest => JSON.parse(/id="course">(.*?)<\/script>/.exec(String(page))![1]!);
 
 test('a second build is the same, after generators and other builds have copied the first', async () => {
-  const folder = folderWith({ 'web.yaml': 'a', 'mkdocs.yml': '', 'hugo.toml': 'publishDir = "www"', 'lesson.md': LESSON });
+  const folder = allChosen({ 'web.yaml': 'a', 'mkdocs.yml': '', 'hugo.toml': 'publishDir = "www"', 'lesson.md': LESSON });
   const first = await build(folder, 'docs/lab');
   const packed = await build(folder, 'release', '--format', 'zip,single');
   writeFiles(folder, {
@@ -44,7 +44,7 @@ test('a second build is the same, after generators and other builds have copied 
 
 test('every format has the course', async () => {
   const title = '</script> $& ü';
-  const folder = folderWith({
+  const folder = allChosen({
     'course.yaml': `id: k8s\nlanguage: de\ntexts: de.yaml\ntitle: "${title}"`,
     'de.yaml': 'live.run: Start',
     'ü b.yaml': 'a',
@@ -73,7 +73,7 @@ test('every format has the course', async () => {
 
 test('a build prints what it publishes, and writes nothing after a mistake', async () => {
   const wrong = LESSON.replace('5', 'many');
-  const folder = folderWith({
+  const folder = allChosen({
     'a.md': wrong,
     'b.md': LESSON.replace('minutes', 'cluster: { addons: [x] }\n$&'),
     'web.yaml': '',
@@ -95,7 +95,7 @@ test("course.yaml's settings reach the lab and live.js, and a script stays execu
     'repository: https://github.com/ada/course',
     'values: { name: web, port: 80 }',
   ];
-  const site = await build(folderWith({ 'course.yaml': settings.join('\n'), 'run.sh': '#!/bin/sh', 'web.yaml': '' }), 'out');
+  const site = await build(allChosen({ 'course.yaml': settings.join('\n'), 'run.sh': '#!/bin/sh', 'web.yaml': '' }), 'out');
   expect(manifestOf(site['index.html'])).toMatchObject({
     cluster: { controlPlanes: 3, workers: 1, addons: ['ingress'], extraArgs: { 'kube-apiserver': { v: '4' } } },
     servicesOnLocalhost: true,
@@ -106,6 +106,6 @@ test("course.yaml's settings reach the lab and live.js, and a script stays execu
   const window = { report: vi.fn() };
   runInNewContext(String(site['live.js']), window);
   expect(window.report.mock.calls[0]![0].values).toEqual({ name: 'web', port: '80' });
-  const plain = await build(folderWith({ 'web.yaml': '' }), 'out');
+  const plain = await build(allChosen({ 'web.yaml': '' }), 'out');
   expect(manifestOf(plain['index.html'])).toMatchObject({ servicesOnLocalhost: false, builtInContent: true });
 });

@@ -7,7 +7,19 @@ import { readCourse } from '#authoring';
 import type { CourseManifest } from '#course';
 import { zipEntries } from '#stdlib/zip';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { checkout, folderWith, git, hasLinks, KUBECONFIG, LESSON, TASK, writeFiles, type Files } from '../course-folder.ts';
+import {
+  allChosen,
+  checkout,
+  folderWith,
+  git,
+  hasLinks,
+  KUBECONFIG,
+  LESSON,
+  PUBLISH_ALL,
+  TASK,
+  writeFiles,
+  type Files,
+} from '../course-folder.ts';
 
 const sh = (commands: string): string => `~~~sh\n${commands}\n~~~\n`;
 
@@ -52,17 +64,20 @@ test.runIf(hasLinks)("a tracked link doesn't publish an untracked file", async (
   for (const options of [['--tracked'], []]) expect((await build(folder, ...options)).home).toEqual(['a/x', 'b/x']);
 });
 
-test.each<Files>([{}, { '.git/config': '' }])('without a working checkout (%j), only --tracked fails', async (files) => {
-  const folder = folderWith({ ...files, ...PRIVATE, x: '' });
-  expect(await tabernetes('build', folder, '--tracked', '--out', join(folder, 'out'))).toMatch(/^1: --tracked: .*Or leave out --tracked/s);
-  expect((await build(folder)).home).toEqual(['x']);
+test('--tracked needs a checkout, and a checkout needs Git', async () => {
+  const run = (folder: string, ...options: string[]) => tabernetes('build', folder, '--out', join(folder, 'out'), ...options);
+  expect(await run(folderWith({}), '--tracked')).toMatch(/^1: --tracked: .*or leave out --tracked/s);
+  expect(await run(folderWith({ '.git/config': '' }))).toMatch(/^1: Git decides .* can't list its files/);
 });
 
-test('without --tracked, private files stay out, and the last warning names the other untracked ones', async () => {
-  const folder = checkout({ 'demo.env': '' }, { ...PRIVATE, 'secret.yaml': '', 'app.env.example': '', 'new.md': LESSON });
-  const { home, warnings } = await build(folder, '--files', '.');
-  expect(home).toEqual(['app.env.example', 'demo.env', 'secret.yaml']);
-  expect(warnings.at(-1)).toMatch(/--tracked:\n {2}app.env.example\n {2}secret.yaml\n {2}new.md$/);
+test('in a checkout, the last warning names the untracked files that could be published', async () => {
+  const { home, warnings } = await build(checkout({ 'demo.env': '' }, { ...PRIVATE, 'secret.yaml': '', 'new.md': LESSON }), '--files', '.');
+  expect([home, warnings]).toEqual([['demo.env'], [expect.stringMatching(/"git add" it:\n {2}new.md\n {2}secret.yaml$/)]]);
+});
+
+test('private files stay out of a folder that is chosen as a whole', async () => {
+  const { home, warnings } = await build(allChosen({ ...PRIVATE, 'secret.yaml': '', 'app.env.example': '' }));
+  expect(home).toEqual(['app.env.example', 'secret.yaml']);
   for (const path of Object.keys(PRIVATE)) expect(warnings.join()).toContain(`${path}:1: left out`);
 });
 
@@ -82,22 +97,26 @@ test.each<[Files, string[]]>([
   [{ 'p.md': sh('kubectl create cm b --from-file=b/') }, ['b/app.env']],
   [{ 'a/kustomization.yaml': 'configMapGenerator:\n- envs: [app.env]' }, ['a/app.env', 'a/kustomization.yaml']],
 ])('a private-looking file is published only if it is named (%#)', async (files, expected) => {
-  const { home } = await build(checkout(files, { 'a/app.env': '', 'b/app.env': '', credentials: '' }));
+  const { home } = await build(allChosen({ ...files, 'a/app.env': '', 'b/app.env': '', credentials: '' }));
   expect(home.filter((path) => !path.endsWith('.md'))).toEqual(expected);
 });
 
 test('a private-looking file that a command names gets a warning, and a new encrypted file stays out', async () => {
   const { home, warnings } = await build(
-    checkout({ 'p.md': sh('. a.env'), '.gitattributes': 'vault filter=git-crypt' }, { 'a.env': '', vault: '' }),
+    checkout({ 'course.yaml': PUBLISH_ALL, 'p.md': sh('. a.env'), '.gitattributes': 'vault filter=git-crypt' }, { 'a.env': '', vault: '' }),
   );
   expect([home, warnings[0]]).toEqual([['a.env', 'p.md'], expect.stringMatching(/^a.env:1: published because a command/)]);
 });
 
 test.each([
-  [['--tracked'], ['a.yaml']],
-  [[], ['a.yaml', 'b.yaml']],
-])('with %j, a zip has the downloads %j', async (options, expected) => {
-  const folder = checkout({ 'docs/lab/downloads/a.yaml': '' }, { 'docs/lab/downloads/b.yaml': '', 'docs/lab/downloads/prod.env': '' });
+  [['--tracked'], PUBLISH_ALL, ['a.yaml']],
+  [[], '', ['a.yaml']],
+  [[], 'publish: { docs/lab/downloads: true, docs/lab/downloads/a.yaml: false }', ['b.yaml']],
+])('with %j and %j, a zip has the downloads %j', async (options, settings, expected) => {
+  const folder = checkout(
+    { 'course.yaml': settings, 'docs/lab/downloads/a.yaml': '' },
+    { 'docs/lab/downloads/b.yaml': '', 'docs/lab/downloads/prod.env': '' },
+  );
   const { warnings } = await build(folder, '--format', 'site,zip', ...options);
   const paths = Array.from(zipEntries(readFileSync(join(folder, 'docs/lab/tabernetes-site.zip'))), ({ path }) => path);
   expect([paths.flatMap((path) => /downloads\/(.+)/.exec(path)?.[1] ?? []), warnings.length]).toEqual([expected, 2]);
@@ -106,7 +125,7 @@ test.each([
 test('drafts and encrypted files stay out although Git tracks them', async () => {
   const drafts = { 'a.md': '---\ndraft: true\n---\n', 'b.md': '+++\ndraft = true\n+++\n', 'c.md': '---\ndraft: false\n---\n' };
   const { home, warnings } = await build(checkout({ ...drafts, '.gitattributes': 'vault filter=git-crypt', vault: '' }), '--tracked');
-  expect([home, warnings.length]).toEqual([['c.md'], 3]);
+  expect([home, warnings.length]).toEqual([['c.md'], 1]);
 });
 
 test.each([
@@ -116,20 +135,20 @@ test.each([
   ['solutions/, a.yaml, "*.yaml", .cache, .cache/x', 0],
 ])('exclude: [%s] gets %i warnings', async (patterns, count) => {
   const files = { 'course.yaml': `files:\n  folder: labs\n  exclude: [${patterns}]`, 'labs/solutions/a.yaml': '', 'labs/.cache/x': '' };
-  const { warnings } = await build(folderWith(files), '--files', 'labs/');
+  const { warnings } = await build(allChosen(files), '--files', 'labs/');
   expect(warnings).toEqual(Array(count).fill(expect.stringMatching(/^course.yaml:3: .* matches nothing.*"labs"/)));
 });
 
 test('--files gets a warning only if it overrides course.yaml', async () => {
   const warningsFor = async (text: string, files: string) =>
-    (await build(folderWith({ 'course.yaml': text, 'labs/a': '' }), '--files', files)).warnings;
+    (await build(allChosen({ 'course.yaml': text, 'labs/a': '' }), '--files', files)).warnings;
   expect(await warningsFor('files: labs', '.')).toEqual([expect.stringContaining('"." is published instead of "labs"')]);
   expect(await warningsFor('files: [a]', 'labs')).toEqual([]);
 });
 
 test("the author's pages in the output folder stay pages, in every build", async () => {
   const files = { 'docs/lab.md': '', 'docs/lab/assets/web.yaml': '', 'docs/lab/index.md': sh('cat assets/web.yaml') };
-  const folder = folderWith({
+  const folder = allChosen({
     ...files,
     'docs/lab/downloads/x.md': '',
     'docs/lab/answers.yaml': '',
@@ -149,13 +168,13 @@ test.each([
   ['no opening line', LESSON.slice(4)],
   ['no front matter', '## Task\n\n~~~solution\n- ls\n~~~'],
 ])('a lesson or task with %s is reported, and stays out of the home directory', async (_, text) => {
-  const { home, warnings } = await build(folderWith({ 't.md': text, 't.de.md': 'Lösung', 'guide.md': `~~~~md\n${TASK}\n~~~~` }));
+  const { home, warnings } = await build(allChosen({ 't.md': text, 't.de.md': 'Lösung', 'guide.md': `~~~~md\n${TASK}\n~~~~` }));
   expect([home, warnings]).toEqual([['guide.md'], [expect.stringMatching(/^t.md:1: .*damaged/)]]);
 });
 
 test('a lesson that is saved unusually and has a mistake is reported and left out, and the build passes', async () => {
   const broken = Buffer.from(`\ufeff${LESSON.replace(/^title: .*$/m, 'title: [')}`, 'utf16le').swap16();
-  const folder = folderWith({ 'a.md': broken, 'a.de.md': 'Lösung', 'task.md': TASK });
+  const folder = allChosen({ 'a.md': broken, 'a.de.md': 'Lösung', 'task.md': TASK });
   const { home, manifest, warnings } = await build(folder);
   expect([home, manifest.content]).toEqual([[], [{ kind: 'task', path: 'task.md' }]]);
   expect(warnings).toContainEqual(expect.stringMatching(/^a.md:1: .*leaves this file out/));
@@ -174,7 +193,11 @@ test.each<[string, (text: string) => string | Buffer, number]>([
   ['CR line ends', (text) => text.replaceAll('\n', '\r'), 0],
   ['a tab after ---', (text) => text.replace('---', '---\t'), 0],
 ])('a course with %s is read', async (_, save, count) => {
-  const folder = folderWith({ 'course.yaml': save(`title: ${TITLE}`), 'l.md': save(LESSON + TITLE), config: save(KUBECONFIG) });
+  const folder = folderWith({
+    'course.yaml': save(`title: ${TITLE}\ncontent: [l.md]`),
+    'l.md': save(LESSON + TITLE),
+    config: save(KUBECONFIG),
+  });
   const { home, manifest, warnings } = await build(folder);
   expect([home, manifest.title, warnings]).toEqual([[], TITLE, Array(count).fill(expect.stringContaining('read as Windows-1252'))]);
   expect(String((await (await readCourse(folder)).read('content'))['l.md'])).toContain(TITLE);
@@ -185,9 +208,6 @@ test('the summary is short for tracked files, and --verbose lists every file', a
   const folder = checkout(many, { stray: '' });
   const { output, warnings } = await build(folder);
   expect(output.split('\n').length).toBeLessThan(20);
-  expect([output, warnings.at(-1)]).toEqual([
-    expect.stringContaining('many/ (100 files)\n  stray'),
-    expect.stringMatching(/:\n {2}stray$/),
-  ]);
+  expect([output, warnings.at(-1)]).toEqual([expect.stringContaining('many/ (100 files)\n\n'), expect.stringMatching(/:\n {2}stray$/)]);
   expect((await build(folder, '--verbose')).output.match(/many\/\d+/g)).toHaveLength(100);
 });

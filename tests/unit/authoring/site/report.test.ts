@@ -1,28 +1,17 @@
 /** What the summary of `tabernetes build` says, compared with the output. `SEED=N` builds one other checkout. */
 // @covers src/authoring/folder
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { zipEntries } from '#stdlib/zip';
 import { filesOf } from '../../../../src/command/site/site-files.mjs';
 import { tabernetes } from '../../command/tabernetes.ts';
-import { folderWith, git, LESSON, writeFiles, type Files } from '../course-folder.ts';
+import { allChosen, folderWith, git, LESSON, markersIn, writeFiles, type Files } from '../course-folder.ts';
 
 const SEEDS = process.env['SEED'] ? [Number(process.env['SEED'])] : Array.from({ length: 12 }, (_, at) => at + 1);
 const MODES = [['--pages'], ['--pages', '--tracked'], ['--tracked'], []];
 const MAPPED = ['vendor/code', 'charts', 'files'];
 
 type State = 'tracked' | 'untracked' | 'ignored';
-
-/** Returns the numbers of the markers in a file, in its base64 and in the archives that it holds. */
-function markersIn(bytes: Buffer): number[] {
-  const text = bytes.toString('latin1');
-  if (text.startsWith('PK\x03\x04')) return [...zipEntries(bytes)].flatMap((entry) => markersIn(Buffer.from(entry.read())));
-  if (text.startsWith('\x1f\x8b')) return markersIn(gunzipSync(bytes));
-  const encoded = Array.from(text.matchAll(/base64(?:,|":")([\w+/=]+)/g), ([, run]) => markersIn(Buffer.from(run!, 'base64')));
-  return [...Array.from(text.matchAll(/marker(\d+)x/g), ([, number]) => Number(number)), ...encoded.flat()];
-}
 
 /** What the author hid. The test zips the text of `handed-in`. */
 const HIDDEN: Readonly<Record<string, string>> = {
@@ -142,11 +131,11 @@ test.each(SEEDS)('the summary names every untracked file in the output of the ra
   expect(untracked.map(({ path }) => path).filter((path) => !lines.includes(path) && !lines.includes(path.replace('home/', '')))).toEqual(
     [],
   );
-  if (options.length > 0) expect(untracked.filter(({ isBesideTracked }) => isBesideTracked)).toEqual([]);
+  expect(untracked.filter(({ isBesideTracked }) => isBesideTracked)).toEqual([]);
 });
 
 async function buildPages(files: Files) {
-  const folder = folderWith(files);
+  const folder = allChosen(files);
   const output = await tabernetes('build', folder, '--pages', '--out', join(folder, 'out'));
   return { output, home: String(filesOf(join(folder, 'out'))['index.html']) };
 }
