@@ -26,6 +26,17 @@ export interface Chooser {
   readonly isTrackedOnly: boolean;
 }
 
+/** The files to choose from. Their paths are relative to the course's folder. */
+interface Candidates {
+  /** The files of the course and of its home directory, hidden ones too. */
+  readonly all: Scan;
+  readonly uses: Uses;
+  readonly scenarioFolders: ScenarioFolders;
+  /** Those that a mapping has chosen. */
+  readonly mapped: readonly string[];
+  readonly isInCheckout: (path: string) => boolean;
+}
+
 export const namedIn = ({ content = [], texts }: CourseFile): string[] => [...content, ...(texts ? [texts] : [])];
 export const includedIn = ({ files }: CourseFile): string[] => files.include.filter((pattern) => pattern !== '.');
 
@@ -48,7 +59,7 @@ function namedTest({ folder, filesFolder, file }: Chooser): (path: string) => bo
 }
 
 /** Returns what a course outside a checkout starts from, besides its named files. */
-function startsOf({ folder, filesFolder, file }: Chooser, all: Scan, uses: Uses, scenarioFolders: ScenarioFolders): string[] {
+function startsOf({ folder, filesFolder, file }: Chooser, { all, uses, scenarioFolders }: Candidates): string[] {
   const paths = [...all.files.keys()];
   const tops = paths.filter((path) => !path.includes('/'));
   const home = tops.find((path) => /^_?index\.md$/i.test(path)) ?? tops.find((path) => /^readme\.md$/i.test(path));
@@ -57,27 +68,19 @@ function startsOf({ folder, filesFolder, file }: Chooser, all: Scan, uses: Uses,
   const pageFolders = (file.pages ?? []).filter((name) => name !== '.');
   const isListedPage = (path: string): boolean =>
     pageFolders.some((name) => isAtOrIn(path, name)) && (isMarkdown(path) ? !uses.isLessonOrTask(path) : uses.scenarios.has(path));
-  // The course's own folder is the default, so naming it chooses nothing. Nor does a folder that is a checkout, or that has a list.
+  // The course's own folder is the default, so naming it chooses nothing. With a list in `include`, only that counts.
   const isHomeNamed = pathInside(filesFolder, folder) === undefined && file.files.include.includes('.');
   const isInHome = (path: string): boolean => isHomeNamed && pathInside(filesFolder, join(folder, path)) !== undefined;
   return paths.filter((path) => path === home || isListedScenario(path) || isListedPage(path) || isInHome(path));
 }
 
-/**
- * Returns why each of the other files isn't chosen. `all` has the files of the course and of its home directory, hidden ones too, by their
- * paths in the course. `isInCheckout` takes such a path.
- */
-export function unchosenIn(
-  chooser: Chooser,
-  all: Scan,
-  uses: Uses,
-  scenarioFolders: ScenarioFolders,
-  isInCheckout: (path: string) => boolean,
-): Map<string, string> {
+/** Returns why each file that isn't chosen is left out. */
+export function unchosenIn(chooser: Chooser, candidates: Candidates): Map<string, string> {
+  const { all, uses, mapped, isInCheckout } = candidates;
   const paths = [...all.files.keys()];
   const isNamed = chooser.isTrackedOnly ? () => false : namedTest(chooser);
   const refused = new Set(paths.filter((path) => isRefused(chooser, path, all.files.get(path)!)));
-  const chosen = new Set(paths.filter((path) => all.files.get(path)!.isTracked || isNamed(path)));
+  const chosen = new Set([...mapped, ...paths.filter((path) => all.files.get(path)!.isTracked || isNamed(path))]);
   if (!paths.every(isInCheckout)) {
     /** A hidden page may be chosen, but it isn't shown, so it leads nowhere. */
     function isFollowed({ path, kind }: Use): boolean {
@@ -86,7 +89,7 @@ export function unchosenIn(
       if (!isShown && !isInCheckout(path)) chosen.add(path);
       return isShown && !refused.has(path) && (chosen.has(path) || !isInCheckout(path));
     }
-    const starts = [...chosen, ...startsOf(chooser, all, uses, scenarioFolders).filter((path) => !isInCheckout(path))];
+    const starts = [...chosen, ...startsOf(chooser, candidates).filter((path) => !isInCheckout(path))];
     for (const path of starts) chosen.add(path);
     const shown = starts.filter((path) => !refused.has(path) && !all.files.get(path)!.hiding);
     for (const path of uses.reach(shown, isFollowed)) chosen.add(path);

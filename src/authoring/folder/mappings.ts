@@ -61,10 +61,10 @@ function preferTracked(scan: Scan, top: string, isChosen: (path: string) => bool
 }
 
 /**
- * Takes the mapped files out of a scan of `root`, so that they become neither pages nor files in the home directory. Those that course.yaml
- * names stay. A mapped folder that holds the course itself hides nothing.
+ * Takes the mapped files out of a scan of `root`, so that they become neither pages nor files in the home directory. Returns those that
+ * stay, because course.yaml names them. A mapped folder that holds the course itself hides nothing.
  */
-export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file }: Place): void {
+export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file }: Place): Set<string> {
   const isIncluded = matcherOf(file.files.include.filter((pattern) => pattern !== '.'));
   const kept = new Set<string>();
   const isChosen = (path: string): boolean => answerFor(file, relativePath(folder, join(root, path))) === true;
@@ -82,6 +82,7 @@ export function dropMapped(scan: Scan, root: string, { folder, filesFolder, file
     }
     if (![...kept].some(isInside)) scan.leftOut.set(isFolder(join(root, top)) ? `${top}/` : top, MAPPED);
   }
+  return kept;
 }
 
 function requireUsable({ folder, out }: Context, { field, path }: MappedUrl): void {

@@ -24,6 +24,8 @@ interface Source {
   readonly scan: Scan;
   readonly root: string;
   readonly scenarioFolders: ScenarioFolders;
+  /** The paths of the mapped files that course.yaml also names. The mapping's own rule has chosen them. */
+  readonly mapped?: ReadonlySet<string>;
 }
 
 export interface Selection {
@@ -72,10 +74,10 @@ function scanSource(place: Place, root: string, listed: readonly string[], track
   const scan = scanFolder(root, { top: folder, listed: new Set(listed), tracking, out, onFolder });
   dropExcluded(scan, root, place);
   const scenarioFolders = new Map([...scenarioFoldersIn(scan, root, purpose === 'build'), ...(course?.scenarioFolders ?? [])]);
-  dropMapped(scan, root, place);
+  const mapped = dropMapped(scan, root, place);
   // This comes before the choice, so that a structure.json or a draft hides its folder even before it's committed.
   dropHidden(scan, root, rulesOf(place, scenarioFolders));
-  return { scan, root, scenarioFolders };
+  return { scan, root, scenarioFolders, mapped };
 }
 
 const nameIn = ({ folder }: Place, root: string, path = ''): string => relativePath(folder, join(root, path)) || '.';
@@ -176,7 +178,8 @@ export function selectFiles(place: Place, homeTracking: Tracking): Selection {
   const sources = [course, home];
   const { all, uses } = joined(place, sources);
   const isInCheckout = (name: string): boolean => (pathInside(filesFolder, join(folder, name)) ? homeTracking : tracking).isCheckout;
-  const whyUnchosen = unchosenIn(place, all, uses, course.scenarioFolders, isInCheckout);
+  const mapped = sources.flatMap((source) => Array.from(source.mapped ?? [], (path) => nameIn(place, source.root, path)));
+  const whyUnchosen = unchosenIn(place, { all, uses, scenarioFolders: course.scenarioFolders, mapped, isInCheckout });
   const ofDrafts = usedOnlyByDrafts(all, uses, (name) => !whyUnchosen.has(name));
   for (const source of sources) withhold(place, source, (name) => whyUnchosen.get(name), ofDrafts);
   restoreUsed(course.scan, folder);

@@ -99,7 +99,7 @@ test('in a checkout, only tracked files and those that course.yaml names are pub
     Array.from(zipEntries(Object.entries(files).find(([path]) => path.includes(part))![1]), ({ path }) => path);
   expect(pathsIn('course-files')).toEqual(['a.md', 'labs/1.md', 'named.md', 'vendor/x']);
   expect(pathsIn('course-url')).toEqual(['a.md', 'labs/1.md']);
-  expect(output).toContain('"git add" it:\n  labs/private.md\n  notes.md\n  y');
+  expect(output).toContain('"git add" it:\n  labs/private.md\n  new.png\n  notes.md\n  y');
 });
 
 test('a second build removes old pages, keeps embed.json, and changes the service worker', async () => {
