@@ -25,8 +25,8 @@ export function usedOnlyByDrafts(all: Scan, uses: Uses, isChosen: (path: string)
     !uses.scenarios.has(path) &&
     (kind === 'part' || !isPage(path));
   const ofDrafts = uses.reach(drafts, isOwned, true);
-  const isShown = (path: string): boolean => isChosen(path) && !all.files.get(path)!.hiding;
-  const others = paths.filter((path) => !ofDrafts.has(path) && isShown(path));
-  const ofOthers = uses.reach(others, ({ path }) => isShown(path), true);
+  const isShown = (path: string): boolean => !all.files.get(path)!.hiding;
+  const others = paths.filter((path) => !ofDrafts.has(path) && isShown(path) && isChosen(path));
+  const ofOthers = uses.reach(others, ({ path }) => isShown(path) && (isChosen(path) || !isPage(path)), true);
   return new Set([...ofDrafts].filter((path) => isShown(path) && !ofOthers.has(path)));
 }

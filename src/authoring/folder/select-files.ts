@@ -95,23 +95,24 @@ function joined(place: Place, sources: readonly Source[]): { all: Scan; uses: Us
 /** Leaves out the files that aren't chosen, and hides those of drafts. Both are given by their paths in the course. */
 function withhold(place: Place, source: Source, whyUnchosen: (name: string) => string | undefined, ofDrafts: ReadonlySet<string>): void {
   const { scan, root, scenarioFolders } = source;
-  for (const [path, file] of scan.hidden) {
-    const reason = whyUnchosen(nameIn(place, root, path));
-    if (reason && place.isTrackedOnly) scan.hidden.delete(path);
-    else scan.hidden.set(path, { ...file, whyUnchosen: reason });
-  }
+  const rules = rulesOf(place, scenarioFolders);
   for (const [path, file] of scan.files) {
     const name = nameIn(place, root, path);
     const reason = whyUnchosen(name);
     const hiding = { reason: FOR_DRAFT, top: path };
     const isOfDraft = ofDrafts.has(name) || ofDrafts.has(nameIn(place, file.source));
-    if (reason) {
-      leaveOut(scan, path, reason);
-      if (!place.isTrackedOnly) scan.unchosen.set(path, { ...file, whyUnpublished: reason });
-    } else if (isOfDraft && !isAskedFor(join(root, path), hiding, rulesOf(place, scenarioFolders))) {
+    if (isOfDraft && !isAskedFor(join(root, path), hiding, rules)) {
       leaveOut(scan, path, FOR_DRAFT);
       scan.hidden.set(path, { ...file, hiding });
+    } else if (reason) {
+      leaveOut(scan, path, reason);
+      if (!place.isTrackedOnly) scan.unchosen.set(path, { ...file, whyUnpublished: reason });
     }
+  }
+  for (const [path, file] of scan.hidden) {
+    const reason = whyUnchosen(nameIn(place, root, path));
+    if (reason && place.isTrackedOnly) scan.hidden.delete(path);
+    else scan.hidden.set(path, { ...file, whyUnchosen: reason });
   }
 }
 
@@ -184,7 +185,7 @@ export function selectFiles(place: Place, homeTracking: Tracking): Selection {
   for (const source of sources) withhold(place, source, (name) => whyUnchosen.get(name), ofDrafts);
   restoreUsed(course.scan, folder);
   restoreUsed(home.scan, filesFolder, course.scan);
-  const unchosen = new Map([...whyUnchosen].filter(([name]) => !all.files.get(name)!.hiding));
+  const unchosen = new Map([...whyUnchosen].filter(([name]) => !all.files.get(name)!.hiding && !ofDrafts.has(name)));
   if (purpose !== 'build') {
     const wanted = purpose === 'check' ? wantedByCheck(unchosen, all, uses) : unchosen;
     for (const source of sources) restoreUnchosen(place, source, (name) => wanted.has(name));

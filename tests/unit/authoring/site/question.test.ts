@@ -9,7 +9,17 @@ import { withAnswers } from '../../../../src/authoring/settings/write-answers.ts
 import { tabernetes } from '../../command/tabernetes.ts';
 import { folderWith, KUBECONFIG, writeFiles } from '../course-folder.ts';
 
-const FILES = { 'README.md': '', '1.10': '', 'a: [b].md': '![](a.png)', 'a.png': '', 'grades.md': '', config: KUBECONFIG, 'prod.env': '' };
+const FILES = {
+  'README.md': '',
+  '1.10': '',
+  'a: [b].md': '![](a.png)',
+  'a.png': '',
+  'grades.md': '',
+  'draft.md': '---\ndraft: true\n---\n[a](later.yaml)',
+  'later.yaml': '',
+  config: KUBECONFIG,
+  'prod.env': '',
+};
 const read = (folder: string) => readCourse(folder, { purpose: 'build', pages: true });
 const ask = async (folder: string, replies: string) =>
   askWhatToPublish(await read(folder), false, Readable.from([replies]), new PassThrough());
