@@ -32,7 +32,8 @@ function linkTargetsIn(text: string): string[] {
     .flatMap((target) => [target, `${target.replace(/\.html?$/, '')}.md`, `${target}/README.md`, `${target}/index.md`]);
 }
 
-function usesIn(scan: Scan, path: string): Use[] {
+/** Rendering a page is slow, so its links are read only if it mentions one of `stems`. */
+function usesIn(scan: Scan, path: string, stems: readonly string[]): Use[] {
   const { source, hiding } = scan.files.get(path)!;
   const uses = (kind: Use['kind'], words: readonly string[]): Use[] =>
     words.map((word, at) => ({ kind: words[at - 1] === 'cd' ? 'cd' : kind, word: posix.normalize(word), folder: dirname(source) }));
@@ -43,7 +44,8 @@ function usesIn(scan: Scan, path: string): Use[] {
   const text = textOf(bytes);
   if (isMarkdown(path)) {
     if (isDraft(text)) return [];
-    return [...uses('command', readWordsIn(text)), ...uses('link', linkTargetsIn(text))];
+    const hasStem = stems.some((stem) => text.includes(stem) || source.includes(stem));
+    return [...uses('command', readWordsIn(text)), ...uses('link', hasStem ? linkTargetsIn(text) : [])];
   }
   if (hiding && hiding.reason !== DRAFT) return [];
   const names = Array.from(text.matchAll(SCENARIO_FILE), ([, name]) => name!.replace(/\\+/g, '/'));
@@ -146,13 +148,15 @@ export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = 
   const shown = new Set([...scan.files.keys()].flatMap((path) => [path, ...foldersAbove(path).slice(0, -1)]));
   const byTopName = indexed([...scan.hidden.keys()], (path) => posix.basename(scan.hidden.get(path)!.hiding.top));
   const search: Search = { scan, root, isMapped, shown, byTopName, entered: new Set() };
+  // A link may lack the extension, and may encode what follows the name's first letters and digits.
+  const stems = [...new Set(Array.from(byTopName.keys(), (name) => /^[\w-]*/.exec(name)![0]))];
   const read = new Set<string>();
   const queue: Use[] = [];
   function follow(owner: Scan, path: string): void {
     const { source } = owner.files.get(path)!;
     if (read.has(source)) return;
     read.add(source);
-    for (const use of usesIn(owner, path)) {
+    for (const use of usesIn(owner, path, stems)) {
       if (use.kind === 'cd' && use.word.split('/').some((name) => byTopName.has(name))) search.entered.add(use.word);
       queue.push(use);
     }
