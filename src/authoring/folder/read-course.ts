@@ -69,7 +69,7 @@ export interface FolderCourse extends AuthorCourse, Pick<Content, 'tolerated' | 
   readonly publish: CourseFile['publish'];
   /** The files that a build leaves out only because nobody has chosen or refused them, relative to `folder`. */
   readonly undecided: readonly string[];
-  /** What `dev` or `check` has although a build leaves it out, each with the reason. The paths are relative to `folder`. */
+  /** Those, and what else `dev` or `check` has although a build leaves it out, each with the reason. */
   readonly unpublished: ReadonlyMap<string, string>;
   /** It's undefined if the author set the ID. */
   readonly idSource: IdSource | undefined;
@@ -237,6 +237,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const id = options.id ?? file.id;
   const derived = defaultId(folder, file);
   const pages = orderedPages(file, scan, content, foundScenarios);
+  const undecided = purpose === 'preview' || isTrackedOnly ? [] : undecidedIn(selection, place, options.pages ?? false);
   return {
     id: id ?? derived.id,
     title: file.title,
@@ -271,8 +272,11 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     untracked: [...new Set([...untrackedIn(homeScan, Object.keys(files)).map(nameOf), ...untrackedIn(scan, [...content.files.keys()])])],
     isCheckout: tracking.isCheckout,
     publish: file.publish,
-    undecided: purpose === 'build' && !isTrackedOnly ? undecidedIn(selection, place, options.pages ?? false) : [],
-    unpublished: unpublishedIn(scan, [...pages, ...content.files.keys()], homeScan, Object.keys(files), nameOf),
+    undecided,
+    unpublished: new Map([
+      ...undecided.map((path) => [path, selection.unchosen.get(path)!] as const),
+      ...unpublishedIn(scan, [...pages, ...content.files.keys()], homeScan, Object.keys(files), nameOf),
+    ]),
     idSource: id === undefined ? derived.source : undefined,
     scan,
     homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),

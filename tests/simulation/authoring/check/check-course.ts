@@ -10,7 +10,7 @@ import { prepared } from '../../student.ts';
 export async function check(files: Record<string, string>, ...args: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'my course '));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, text] of Object.entries({ 'course.yaml': 'cluster: { workers: 1 }', ...files })) {
+  for (const [path, text] of Object.entries({ 'course.yaml': 'cluster: { workers: 1 }\npublish: { .: true }', ...files })) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), `\ufeff${text.replaceAll('\n', '\r\n')}`);
   }

@@ -177,7 +177,7 @@ test('check has the pages that a build leaves out, but not the files that reader
   const course = await readCourse(folder, { purpose: 'check' });
   expect([Object.keys(await course.read('files')), [...course.unpublished.keys()]]).toEqual([
     ['a.md', 'b.md', 'b.yaml'],
-    ['b.md', 'b.yaml'],
+    ['a.yaml', 'b.md', 'b.yaml', 'c.yaml'],
   ]);
   expect(course.warnings).toMatchObject([{ file: 'a.md', line: 3, message: `readers won't have "a.yaml" (not tracked by Git)` }]);
 });
