@@ -8,10 +8,9 @@
 import { join } from 'node:path';
 import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
 import { originalOf } from './content.ts';
-import { UNLISTED_FOLDER, type ScenarioFolders } from './hidden-files.ts';
 import { matcherOf } from './home.ts';
 import { foldersAbove, isAtOrIn, isMarkdown, isPage, pathInside, relativePath } from './paths.ts';
-import type { FoundFile, Scan } from './scan.ts';
+import { UNLISTED_FOLDER, type FoundFile, type Scan, type ScenarioFolders } from './scan.ts';
 import { UNTRACKED } from './tracking.ts';
 import type { Use, Uses } from './uses.ts';
 

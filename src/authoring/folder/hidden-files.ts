@@ -10,11 +10,19 @@ import { draftIndexesIn } from './drafts.ts';
 import { whyFileGenerated } from './generated.ts';
 import { ANSWERS, matcherOf } from './home.ts';
 import { foldersAbove, isMarkdown, isPage, pathInside, textOf } from './paths.ts';
-import { DRAFT, FILE_BYTES_MAX, leaveOut, type FoundFile, type Hiding, type Scan } from './scan.ts';
+import {
+  DRAFT,
+  FILE_BYTES_MAX,
+  leaveOut,
+  UNLISTED_FOLDER,
+  UNLISTED_SCENARIO,
+  type FoundFile,
+  type Hiding,
+  type Scan,
+  type ScenarioFolders,
+} from './scan.ts';
 import { hasResultsInside, isZip } from './secrets.ts';
 
-export const UNLISTED_SCENARIO = "scenario that structure.json doesn't list";
-export const UNLISTED_FOLDER = "in a folder of scenarios that structure.json doesn't list";
 export const BACKUP = 'backup file';
 const RESULTS_ARCHIVE = 'archive with results or a cluster that the lab saved';
 
@@ -28,9 +36,6 @@ const BACKUP_NAMES = [
 ];
 /** Jekyll reads YAML 1.1, in which these words are false too. */
 const UNPUBLISHED = /^["']?published["']? *: *(false|no|off)\s*(#|$)/im;
-
-/** By their full paths, the folders that are or contain scenarios, each with the reason if it's hidden. */
-export type ScenarioFolders = ReadonlyMap<string, string | undefined>;
 
 export interface HidingRules {
   readonly scenarioFolders: ScenarioFolders;

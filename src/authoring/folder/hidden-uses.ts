@@ -5,11 +5,11 @@
 import { dirname, posix } from 'node:path';
 import { decodePercent, matchesPathOrParent } from '#stdlib';
 import { isDraft } from './content.ts';
-import { BACKUP, UNLISTED_FOLDER } from './hidden-files.ts';
+import { BACKUP } from './hidden-files.ts';
 import { targetsIn } from './link-paths.ts';
 import { isKustomization, kustomizationWords, readWordsIn, scriptWords } from './named-files.ts';
 import { foldersAbove, isMarkdown, isPage, pathInside, relativePath, textOf } from './paths.ts';
-import { DRAFT, FOR_DRAFT, readAllowed, type Hiding, type Scan } from './scan.ts';
+import { DRAFT, FOR_DRAFT, readAllowed, UNLISTED_FOLDER, type Hiding, type Scan } from './scan.ts';
 import { matchesName } from './wildcards.ts';
 
 const SCENARIO_FILE = /"(?:file|text|intro|finish|background|foreground|verify|courseData|code)"\s*:\s*"([^"\n]+)"/g;

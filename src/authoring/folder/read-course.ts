@@ -11,7 +11,6 @@ import { findContent, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import type { Output } from './embeds.ts';
 import { encodingWarnings } from './encoding.ts';
-import { UNLISTED_SCENARIO } from './hidden-files.ts';
 import { executablesIn, matcherOf, readHome } from './home.ts';
 import { defaultId, hashOf, hashOfFiles, repositoryOf, type IdSource } from './identity.ts';
 import { mappingsOf, partsOf, readMappings, type MappedSource, type Place } from './mappings.ts';
@@ -19,10 +18,10 @@ import { namedSamples } from './named-samples.ts';
 import { foldersAbove, isAtOrIn, isFolder, pathInside, realPath, relativePath, textOf } from './paths.ts';
 import { PRIVATE_REASONS } from './private-files.ts';
 import { inReadingOrder } from './reading-order.ts';
-import { readAllowed, whyMissing, type Scan, type ScanOptions } from './scan.ts';
+import { readAllowed, UNLISTED_SCENARIO, whyMissing, type Scan, type ScanOptions } from './scan.ts';
 import { selectFiles } from './select-files.ts';
 import { settingsWarnings } from './settings-warnings.ts';
-import { readTracking } from './tracking.ts';
+import { readTracking, type Tracking } from './tracking.ts';
 import { undecidedIn } from './undecided.ts';
 
 export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
@@ -200,8 +199,7 @@ function outputOf({ purpose, pages }: ReadOptions): Output {
 
 const untrackedIn = (scan: Scan, paths: readonly string[]): string[] => paths.filter((path) => !scan.files.get(path)!.isTracked);
 
-/** Reads the course in the folder `given`. Rejects with a CourseError that lists every mistake in course.yaml. */
-export async function readCourse(given: string, options: ReadOptions = {}): Promise<FolderCourse> {
+function placeOf(given: string, options: ReadOptions): { place: Place; homeTracking: Tracking } {
   if (!isFolder(given)) throw new CourseError(`"${given}" isn't a folder.`);
   if (options.id !== undefined) requireId(options.id);
   const folder = realPath(resolve(given));
@@ -214,6 +212,13 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const tracking = readTracking(folder, mappedPaths);
   const homeTracking = filesFolder === folder ? tracking : readTracking(filesFolder, mappedPaths);
   const place: Place = { folder, filesFolder, file, tracking, out, onFolder, isTrackedOnly, purpose };
+  return { place, homeTracking };
+}
+
+/** Reads the course in the folder `given`. Rejects with a CourseError that lists every mistake in course.yaml. */
+export async function readCourse(given: string, options: ReadOptions = {}): Promise<FolderCourse> {
+  const { place, homeTracking } = placeOf(given, options);
+  const { folder, filesFolder, file, tracking, isTrackedOnly, purpose } = place;
   const selection = selectFiles(place, homeTracking);
   const { scan, homeScan, mentions } = selection;
 

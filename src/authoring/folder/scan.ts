@@ -15,6 +15,11 @@ const HIDDEN = 'hidden';
 const IGNORED = 'git-ignored';
 export const DRAFT = 'draft';
 export const FOR_DRAFT = 'only a draft uses it';
+export const UNLISTED_SCENARIO = "scenario that structure.json doesn't list";
+export const UNLISTED_FOLDER = "in a folder of scenarios that structure.json doesn't list";
+
+/** By their full paths, the folders that are or contain scenarios, each with the reason if it's hidden. */
+export type ScenarioFolders = ReadonlyMap<string, string | undefined>;
 
 /** How the author hid a file. */
 export interface Hiding {

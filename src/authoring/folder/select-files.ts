@@ -9,13 +9,13 @@ import { COURSE_FILE } from '../settings/course-file.ts';
 import { includedIn, isRefused, namedIn, REFUSED, UNCHOSEN, unchosenIn } from './choice.ts';
 import { CourseError } from './course-error.ts';
 import { usedOnlyByDrafts } from './drafts.ts';
-import { dropHidden, isAskedFor, type HidingRules, type ScenarioFolders } from './hidden-files.ts';
+import { dropHidden, isAskedFor, type HidingRules } from './hidden-files.ts';
 import { restoreForPreview, restoreUsed } from './hidden-uses.ts';
 import { matcherOf } from './home.ts';
 import { dropMapped, type Place } from './mappings.ts';
 import { keepUsed, mentionsIn, type Mentions } from './named-files.ts';
 import { isPage, optionalText, pathInside, relativePath } from './paths.ts';
-import { FOR_DRAFT, leaveOut, scanFolder, type Scan } from './scan.ts';
+import { FOR_DRAFT, leaveOut, scanFolder, type Scan, type ScenarioFolders } from './scan.ts';
 import { UNTRACKED, type Tracking } from './tracking.ts';
 import { Uses } from './uses.ts';
 
