@@ -239,12 +239,11 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     ...selection.warnings,
   ];
   const nameOf = (path: string): string => relativePath(folder, join(filesFolder, path));
-  const id = options.id ?? file.id;
   const derived = defaultId(folder, file);
   const pages = orderedPages(file, scan, content, foundScenarios);
   const undecided = purpose === 'preview' || isTrackedOnly ? [] : undecidedIn(selection, place, options.pages ?? false);
   return {
-    id: id ?? derived.id,
+    id: options.id ?? file.id ?? derived.id,
     title: file.title,
     repository: repositoryOf(folder, filesFolder, file),
     mappings: mappingsOf(mapped),
@@ -282,7 +281,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
       ...undecided.map((path) => [path, selection.unchosen.get(path)!] as const),
       ...unpublishedIn(scan, [...pages, ...content.files.keys()], homeScan, Object.keys(files), nameOf),
     ]),
-    idSource: id === undefined ? derived.source : undefined,
+    idSource: (options.id ?? file.id) === undefined ? derived.source : undefined,
     scan,
     homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),
   };
