@@ -7,7 +7,7 @@ import { basename, dirname, join, posix } from 'node:path';
 import type { CourseFiles, CourseMapping } from '#course';
 import { UPLOAD_LIMITS } from '#lab';
 import type { Problem } from '#lessons';
-import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
+import { COURSE_FILE } from '../settings/course-file.ts';
 import type { MappedUrl } from '../settings/mapped-urls.ts';
 import { chartRepositoryOf } from './chart-repository.ts';
 import { answerFor, isRefused, REFUSED, type Chooser } from './choice.ts';
