@@ -5,16 +5,14 @@
 import { dirname, posix } from 'node:path';
 import { decodePercent, matchesPathOrParent } from '#stdlib';
 import { isDraft } from './content.ts';
-import { BACKUP, UNLISTED_FOLDER } from './hidden-files.ts';
-import { linksIn } from './media.ts';
-import { commandWordsIn, isKustomization, kustomizationWords, scriptWords } from './named-files.ts';
-import { foldersAbove, isMarkdown, pathInside, relativePath, textOf } from './paths.ts';
-import { DRAFT, readAllowed, type Hiding, type Scan } from './scan.ts';
+import { BACKUP } from './hidden-files.ts';
+import { targetsIn } from './link-paths.ts';
+import { isKustomization, kustomizationWords, readWordsIn, scriptWords } from './named-files.ts';
+import { foldersAbove, isMarkdown, isPage, pathInside, relativePath, textOf } from './paths.ts';
+import { DRAFT, FOR_DRAFT, readAllowed, UNLISTED_FOLDER, type Hiding, type Scan } from './scan.ts';
 import { matchesName } from './wildcards.ts';
 
 const SCENARIO_FILE = /"(?:file|text|intro|finish|background|foreground|verify|courseData|code)"\s*:\s*"([^"\n]+)"/g;
-/** Matches the links that `linksIn` skips. A URL may lead to the course's own repository. */
-const OTHER_LINK = /\bhref=["']([^"'#?\n]{1,500})|(https?:\/\/[^\s"'<>)#?`]{1,500})/g;
 
 /** A path or pattern in a published file. */
 interface Use {
@@ -27,27 +25,27 @@ interface Use {
 const isScenarioIndex = (path: string): boolean => posix.basename(path) === 'index.json';
 
 function linkTargetsIn(text: string): string[] {
-  const others = Array.from(text.matchAll(OTHER_LINK), ([, href, url]) => decodePercent(href ?? url!));
-  return [...linksIn(text).map(({ target }) => target), ...others].flatMap((target) => [
-    target,
-    `${target.replace(/\.html?$/, '')}.md`,
-    `${target}/README.md`,
-    `${target}/index.md`,
-  ]);
+  const { links, urls, pictures } = targetsIn(text);
+  // A URL may lead to the course's own repository.
+  return [...links, ...urls, ...pictures]
+    .map(decodePercent)
+    .flatMap((target) => [target, `${target.replace(/\.html?$/, '')}.md`, `${target}/README.md`, `${target}/index.md`]);
 }
 
-function usesIn(scan: Scan, path: string): Use[] {
+/** Rendering a page is slow, so its links are read only if it mentions one of `stems`. */
+function usesIn(scan: Scan, path: string, stems: readonly string[]): Use[] {
   const { source, hiding } = scan.files.get(path)!;
   const uses = (kind: Use['kind'], words: readonly string[]): Use[] =>
     words.map((word, at) => ({ kind: words[at - 1] === 'cd' ? 'cd' : kind, word: posix.normalize(word), folder: dirname(source) }));
-  if (!isMarkdown(path) && !isScenarioIndex(path) && !isKustomization(path)) return uses('command', scriptWords(scan, path) ?? []);
+  if (!isMarkdown(path) && !isScenarioIndex(path) && !isKustomization(path)) return uses('command', scriptWords(scan, path));
   const bytes = readAllowed(scan, path);
   if (!bytes) return [];
   if (isKustomization(path)) return uses('command', kustomizationWords(bytes));
   const text = textOf(bytes);
   if (isMarkdown(path)) {
     if (isDraft(text)) return [];
-    return [...uses('command', commandWordsIn(text)), ...uses('link', linkTargetsIn(text))];
+    const hasStem = stems.some((stem) => text.includes(stem) || source.includes(stem));
+    return [...uses('command', readWordsIn(text)), ...uses('link', hasStem ? linkTargetsIn(text) : [])];
   }
   if (hiding && hiding.reason !== DRAFT) return [];
   const names = Array.from(text.matchAll(SCENARIO_FILE), ([, name]) => name!.replace(/\\+/g, '/'));
@@ -128,26 +126,37 @@ function indexed<Item>(items: readonly Item[], keyOf: (item: Item) => string): M
   return index;
 }
 
-function restore(scan: Scan, path: string, isPage = false): void {
-  const { hiding, ...file } = scan.hidden.get(path)!;
+/** Only a command that spells out its path publishes a draft, and only as a file. */
+function staysOut(scan: Scan, path: string, { kind, word }: Use): boolean {
+  const { reason } = scan.hidden.get(path)!.hiding;
+  if (reason === FOR_DRAFT) return true;
+  const isDraftPage = reason === DRAFT && (isPage(path) || isScenarioIndex(path));
+  return isDraftPage && (kind !== 'command' || posix.basename(word) !== posix.basename(path) || isScenarioIndex(path));
+}
+
+function restore(scan: Scan, path: string, isPreview: boolean, isShown = false): void {
+  const { hiding, whyUnchosen, ...found } = scan.hidden.get(path)!;
+  const file = isPreview ? { ...found, whyUnpublished: isShown ? whyUnchosen : hiding.reason } : found;
   scan.hidden.delete(path);
   scan.leftOut.delete(path);
-  scan.files.set(path, isPage ? file : { ...file, hiding });
+  scan.files.set(path, isShown ? file : { ...file, hiding });
 }
 
 /** `course` is the scan of the course's own folder, if `scan` is another one. */
-export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = false): void {
+export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = false, isPreview = false): void {
   if (scan.hidden.size === 0) return;
   const shown = new Set([...scan.files.keys()].flatMap((path) => [path, ...foldersAbove(path).slice(0, -1)]));
   const byTopName = indexed([...scan.hidden.keys()], (path) => posix.basename(scan.hidden.get(path)!.hiding.top));
   const search: Search = { scan, root, isMapped, shown, byTopName, entered: new Set() };
+  // A link may lack the extension, and may encode what follows the name's first letters and digits.
+  const stems = [...new Set(Array.from(byTopName.keys(), (name) => /^[\w-]*/.exec(name)![0]))];
   const read = new Set<string>();
   const queue: Use[] = [];
   function follow(owner: Scan, path: string): void {
     const { source } = owner.files.get(path)!;
     if (read.has(source)) return;
     read.add(source);
-    for (const use of usesIn(owner, path)) {
+    for (const use of usesIn(owner, path, stems)) {
       if (use.kind === 'cd' && use.word.split('/').some((name) => byTopName.has(name))) search.entered.add(use.word);
       queue.push(use);
     }
@@ -162,16 +171,17 @@ export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = 
     if (use.kind !== 'link') for (const { owner, path } of byName.get(posix.basename(use.word)) ?? []) follow(owner, path);
     const meant = filesMeant(use, search);
     for (const path of meant.length > 0 ? meant : onlyMatches(use, search)) {
-      const isPage = isMarkdown(path) && use.kind === 'link';
-      restore(scan, path, isPage);
-      if (isPage || !isMarkdown(path) || use.kind === 'scenario') follow(scan, path);
+      if (staysOut(scan, path, use) || (!isPreview && scan.hidden.get(path)!.whyUnchosen)) continue;
+      const isShown = isMarkdown(path) && use.kind === 'link';
+      restore(scan, path, isPreview, isShown);
+      if (isShown || !isMarkdown(path) || use.kind === 'scenario') follow(scan, path);
     }
   }
 }
 
 /** Puts back the drafts and the pages beside unlisted scenarios, with their files, so that the author can preview and check them. */
 export function restoreForPreview(scan: Scan, root: string, course?: Scan, isMapped = false): void {
-  const previewed = [...scan.hidden].filter(([, { hiding }]) => hiding.reason === DRAFT || hiding.reason === UNLISTED_FOLDER);
-  for (const [path] of previewed) restore(scan, path);
-  if (previewed.length > 0) restoreUsed(scan, root, course, isMapped);
+  const previewed = [...scan.hidden].filter(([, { hiding }]) => [DRAFT, FOR_DRAFT, UNLISTED_FOLDER].includes(hiding.reason));
+  for (const [path] of previewed) restore(scan, path, true);
+  restoreUsed(scan, root, course, isMapped, true);
 }
