@@ -20,6 +20,7 @@ const absentOr =
   (value): value is unknown =>
     value === undefined || shape(value);
 
+const isIndex = (value: unknown): value is number => isAmount(value) && Number.isSafeInteger(value);
 const isStep = objectWith({
   outcomes: listOf(objectWith({ row: isText, said: isText, truth: isText, isRight: isFlag })),
   checks: listOf(isText),
@@ -28,7 +29,7 @@ const isStep = objectWith({
   tries: absentOr(isAmount),
 });
 const ATTEMPT = {
-  seed: (value: unknown): value is number => isAmount(value) && Number.isSafeInteger(value),
+  seed: isIndex,
   passed: listOf(isStep),
   refused: absentOr(listOf(isAmount)),
   hints: absentOr(listOf(isText)),
@@ -46,6 +47,9 @@ const isQuiz = objectWith({
   best: absentOr(objectWith({ right: isAmount, questions: isAmount })),
 }) as Shape<QuizResult>;
 
+const isSitting = objectWith({ answers: recordOf(isText), at: isIndex, retries: isIndex, atMs: isAmount });
+const isHelp = objectWith({ hints: isIndex, isRevealed: isFlag, atMs: isAmount });
+
 const isProgressFile = objectWith({
   lessons: recordOf(isLesson),
   quizzes: recordOf(isQuiz),
@@ -54,14 +58,14 @@ const isProgressFile = objectWith({
   review: recordOf(RECORD_KINDS.cards.isValid),
   exams: listOf(isExamRecord),
   scenarios: optional(recordOf(RECORD_KINDS.scenarios.isValid)),
+  sittings: optional(recordOf(isSitting)),
+  help: optional(recordOf(isHelp)),
 });
 
 export function exportProgress({ progress }: Learner): string {
   progress.refresh();
-  const { lessons, quizzes, tasks, faults, cards: review, exams, scenarios } = progress.all;
-  const records = Object.entries({ lessons, quizzes, tasks, faults, review, scenarios }).map(
-    ([name, map]) => [name, Object.fromEntries<unknown>(map)] as const,
-  );
+  const { cards: review, exams, ...others } = progress.all;
+  const records = Object.entries({ ...others, review }).map(([name, map]) => [name, Object.fromEntries<unknown>(map)] as const);
   return `${JSON.stringify({ kind: PROGRESS_KIND, format: 1, ...Object.fromEntries(records), exams: [...exams.values()] })}\n`;
 }
 
@@ -92,6 +96,8 @@ export async function importProgress(learner: Learner, bytes: Uint8Array): Promi
     cards: Object.entries(file.review),
     exams: examEntries(file.exams),
     scenarios: Object.entries(file.scenarios ?? {}),
+    sittings: Object.entries(file.sittings ?? {}),
+    help: Object.entries(file.help ?? {}),
   });
   return exportProgress(learner) !== before;
 }

@@ -33,6 +33,8 @@ function learnerAt(level: 1 | 2, device?: Map<string, string>): Learner {
     faults: [['dns', { isSolved: level === 2 }]],
     exams: examEntries([{ kind: 'short', startedMs: level, at: 0, items }]),
     cards: [[`quiz/q${level}`, { atMs: level, dueMs: level }]],
+    sittings: [['nodes', { answers: { q1: 'a' }, at: level, retries: 0, atMs: level }]],
+    help: [['probe/1', { hints: level, isRevealed: level === 1, atMs: level }]],
   });
   return learner;
 }
@@ -57,6 +59,8 @@ test.for([
       tasks: { probe: { attempts: 2, best: { points: 2 } } },
       faults: { dns: { isSolved: true } },
       review: { 'quiz/q1': {}, 'quiz/q2': {} },
+      sittings: { nodes: { at: 2 } },
+      help: { 'probe/1': { hints: 2, isRevealed: true } },
       exams: [{ startedMs: 2 }, { startedMs: 1 }],
     });
     expect(await importProgress(reloaded, file)).toBe(false);
@@ -104,9 +108,16 @@ test('an open lesson is closed only if the file is further along in it', async (
 const GOOD = exportProgress(learnerAt(2));
 const changed = (change: object): string => JSON.stringify({ ...(JSON.parse(GOOD) as object), ...change });
 
+test('a file from before quizzes in progress and help were exported still opens', async () => {
+  expect(await importProgress(open(), Buffer.from(changed({ sittings: undefined, help: undefined })))).toBe(true);
+});
+
 test.for([
   [GOOD.slice(0, -40), 'damaged or incomplete'],
-  ...['lessons', 'quizzes', 'tasks', 'faults', 'review'].map((name) => [changed({ [name]: { a: {} } }), 'damaged or incomplete']),
+  ...['lessons', 'quizzes', 'tasks', 'faults', 'review', 'sittings', 'help'].map((name) => [
+    changed({ [name]: { a: {} } }),
+    'damaged or incomplete',
+  ]),
   [changed({ exams: [{ kind: 'short' }] }), 'damaged or incomplete'],
   [changed({ lessons: { a: { ...attempt('x'), yourTurn: null } } }), 'damaged or incomplete'],
   [changed({ format: 2 }), 'newer version'],
