@@ -14,7 +14,15 @@ const STEPS_MAX = 10_000;
 const MINUTE_MS = 60_000;
 const QUESTIONS = ['one', 'two', 'three'].map((id) => ({ id, group: 'nodes', answer: 'right' }));
 
-const createDevice = () => Object.assign(new FakeDevice(), { nowMs: 1_000_000 });
+const createDevice = () => Object.assign(new FakeDevice(), { nowMs: 1_000_000, skewMs: 0 });
+
+/** Counts down to the deadline. Any action reads the clock at once, instead of at its next tick. */
+function runOut(device: ReturnType<typeof createDevice>, exam: Course['exam']): void {
+  for (const ms of [exam.leftMs - 1_000, 1_000]) {
+    device.nowMs += ms;
+    exam.toggleFlag();
+  }
+}
 
 /** A page load. Every exam has the same task twice, in two domains. A tab that is no longer driven is as good as closed. */
 function openTab(device: ReturnType<typeof createDevice>, isStudent = false) {
@@ -36,7 +44,7 @@ function openTab(device: ReturnType<typeof createDevice>, isStudent = false) {
     ...device.tab({ after }, isStudent),
     language: 'en',
     schedule: queueMicrotask,
-    realWallMs: () => device.nowMs,
+    realWallMs: () => device.nowMs + device.skewMs,
     async openLab(spec, _mayStart, from) {
       const site = await simulatedLab('exam', spec, undefined, { prepared, from });
       const close = site.lab.close.bind(site.lab);
@@ -86,7 +94,7 @@ function openTab(device: ReturnType<typeof createDevice>, isStudent = false) {
 }
 
 describe('an exam with tasks', () => {
-  test('work from one second before a reload is graded when the time is up, and a task that was never visited gets no cluster', async () => {
+  test('work from one second before a reload outlasts a wrong clock and is graded when the time is up, and a task that was never visited gets no cluster', async () => {
     const device = createDevice();
     const first = openTab(device);
     await first.settle(first.exam.start('short'));
@@ -100,12 +108,16 @@ describe('an exam with tasks', () => {
     const second = openTab(device);
     expect(second.exam.leftMs).toBe(startedMs + 20 * MINUTE_MS - device.nowMs);
     await second.settle(second.exam.resume());
-    device.nowMs += 20 * MINUTE_MS;
+    device.skewMs = 600 * MINUTE_MS;
+    await second.until(() => second.exam.isOverdue && !second.course.practice.present);
+    device.skewMs = 0;
+    await second.until(() => second.exam.clusters.readyAt !== undefined);
+    device.nowMs += second.exam.leftMs - 2_000;
     await second.until(() => !second.exam.running);
     const [result] = openTab(device).exam.results;
     expect(result).toMatchObject({ endedMs: startedMs + 20 * MINUTE_MS, items: [{ points: 5 }, { points: 0 }] });
     expect(examScore(result!).percent).toBe(items[0]!.group === 'workloads' ? 60 : 40);
-    expect([second.started(), device.attemptKeys.length, second.course.progress.all.tasks.size]).toEqual([2, 0, 0]);
+    expect([second.started(), device.attemptKeys.length, second.course.progress.all.tasks.size]).toEqual([3, 0, 0]);
   });
 
   test('a change on a node is stored by the time its command returns', async () => {
@@ -125,9 +137,7 @@ describe('an exam with tasks', () => {
     const { task, session } = course.practice.present!;
     const [solution] = task.solutions[0]!.flatMap((play) => (play.do === 'run' ? session.textOf(play.line)! : []));
     function onOutput(): void {
-      device.nowMs += 20 * MINUTE_MS;
-      // Any action checks the deadline at once, instead of at the clock's next tick.
-      exam.toggleFlag();
+      runOut(device, exam);
     }
     void Promise.allSettled([session.lab.run(solution!, { onOutput })]);
     await until(() => !exam.running);
@@ -152,8 +162,7 @@ describe('an exam with tasks', () => {
     const grading = vi.spyOn(course.practice, 'gradeSaved').mockRejectedValue(new Error('the test only reads the cluster'));
     terminal.write('for i in $(seq 1000); do mkdir -v made-$i-; sleep 0.05; done\r');
     await wait(ms);
-    device.nowMs += 20 * MINUTE_MS;
-    exam.toggleFlag();
+    runOut(device, exam);
     await until(() => exam.failure);
     await wait(1000);
     const { workstation } = grading.mock.calls[0]![2].snapshot.machines;
@@ -284,7 +293,8 @@ describe('the architecture test', () => {
     expect(exam.leftMs).toBe(30 * MINUTE_MS);
     device.nowMs += 35 * MINUTE_MS;
     exam.answer('right');
-    await until(() => !exam.running);
+    await until(() => exam.isOverdue);
+    await exam.end();
     expect(examScore(exam.results[0]!).percent).toBe(0);
   });
 

@@ -17,6 +17,7 @@ export const exam: Catalogue['exam'] = {
     notStarted: (reason) => `Die Prüfung ließ sich nicht starten: ${reason}`,
     running: 'Die Uhr läuft. Du machst mit deinem zuletzt gespeicherten Stand weiter.',
     ended: 'Die Prüfung ist beendet und noch nicht bewertet.',
+    wrongClock: 'Falls die Uhr deines Geräts falsch geht, stelle sie zuerst richtig. Dann kannst du die Prüfung fortsetzen.',
     moved: 'Die Prüfung wurde in einem anderen Tab fortgesetzt.',
     offer: (date) => `Diese Prüfung wurde am ${date} auf diesem Computer begonnen, aber das Lab weiß nicht, von wem. Ist es deine?`,
     isMine: 'Ja, es ist meine',

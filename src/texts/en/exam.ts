@@ -17,6 +17,7 @@ export const english = {
     notStarted: (reason: string) => `Couldn’t start the exam: ${reason}`,
     running: 'The clock is running. You continue from your last saved work.',
     ended: 'The exam has ended and is waiting to be graded.',
+    wrongClock: 'If your device’s clock is wrong, correct it first. You can then continue the exam.',
     moved: 'The exam continued in another tab.',
     offer: (date: string) => `This exam was started on this computer on ${date}, but the lab doesn’t know by whom. Is it yours?`,
     isMine: 'Yes, it’s mine',

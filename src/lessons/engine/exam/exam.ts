@@ -14,6 +14,8 @@ import { TaskClusters, type ClusterOptions } from './task-clusters.ts';
 
 /** How often the deadline is checked. A single long timer would be late after the device has slept. */
 const CLOCK_EVERY_MS = 1_000;
+/** An exam ends by itself only if the clock's previous reading was at most this long before the deadline. */
+const COUNTDOWN_MS = 5_000;
 
 interface ExamOptions extends ClusterOptions {
   readonly device: Device;
@@ -43,6 +45,9 @@ export class Exam {
   #claim: Claim | undefined;
   #cancelTimer: (() => void) | undefined;
   #isGrading = false;
+  /** The time that was left when the clock was last read with the exam open. */
+  #lastLeftMs = Infinity;
+  #isOverdue = false;
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor(options: ExamOptions) {
@@ -80,6 +85,14 @@ export class Exam {
     const { running } = this;
     if (!running || running.endedMs !== undefined) return 0;
     return Math.max(0, deadlineOf(running) - Math.max(running.startedMs, this.#options.realWallMs()));
+  }
+
+  /**
+   * Whether the clock is past the deadline without having counted down to it, as after sleep or when it's wrong. The work is saved and
+   * closed, but only `end` grades it. If the clock is corrected first, the exam continues.
+   */
+  get isOverdue(): boolean {
+    return this.isOpen && this.#isOverdue;
   }
 
   /** Loads changes that other tabs have saved. */
@@ -145,6 +158,7 @@ export class Exam {
   async end(): Promise<void> {
     const exam = this.running;
     if (!exam || !this.isOpen || exam.endedMs !== undefined) return;
+    this.#isOverdue = false;
     this.#save({ ...exam, endedMs: deadlineOf(exam) - this.leftMs });
     await this.#show();
   }
@@ -195,6 +209,7 @@ export class Exam {
     });
     this.#claim = claim;
     this.hasMoved = false;
+    [this.#lastLeftMs, this.#isOverdue] = [Infinity, false];
     this.#read();
     // Save at once, so that a migrated record is stored in the current format.
     if (this.running) this.#save(this.running);
@@ -217,21 +232,26 @@ export class Exam {
     });
   }
 
-  /** Returns the exam while the learner may work on it, and ends it when the time is up. */
+  /** Returns the exam while the learner may work on it. It also reacts when the time is up, or no longer is. */
   #working(): ExamRecord | undefined {
-    if (this.leftMs === 0) void this.end();
-    return this.isOpen && this.leftMs > 0 ? this.running : undefined;
+    const { running, leftMs } = this;
+    if (!running || !this.isOpen || running.endedMs !== undefined) return undefined;
+    if ((leftMs === 0) !== this.#isOverdue) void this.#show();
+    this.#lastLeftMs = leftMs || Infinity;
+    return leftMs > 0 ? running : undefined;
   }
 
   /** Shows the current task's cluster, or grades the exam if it has ended. Errors are stored in `failure`. */
   async #show(): Promise<void> {
     const exam = this.running;
     if (!exam || !this.isOpen) return;
-    if (exam.endedMs === undefined && this.leftMs === 0) return this.end();
+    this.#isOverdue = exam.endedMs === undefined && this.leftMs === 0;
+    if (this.#isOverdue && this.#lastLeftMs <= COUNTDOWN_MS) return this.end();
     this.failure = '';
     this.#options.onChange();
     try {
       if (exam.endedMs !== undefined) await this.#grade();
+      else if (this.#isOverdue) await this.clusters.close();
       else if (exam.kind !== 'architecture') await this.clusters.open(exam);
     } catch (error) {
       if (this.isOpen) this.failure = errorMessage(error);

@@ -34,6 +34,7 @@ export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
   /** Whether the open attempt counts toward progress. It stops counting if the learner resets their progress after it began. */
   let counts = true;
+  let wasOverdue = false;
 
   function follow(): void {
     const { lesson, task, session, scenario } = learning;
@@ -62,8 +63,10 @@ export function followCourse(course: Course, views: Views): () => void {
       trace.forgetBefore(lab.sinceMs);
       lab.undo.changeCluster(true);
     }
-    if (task?.isExam && !isOpen) router.go('practice', 'exam');
+    const { isOverdue } = course.exam;
+    if (!isOpen && (task?.isExam || (isOverdue && !wasOverdue))) router.go('practice', 'exam');
     else if (task && !isOpen && router.stage === 'task') router.go('practice');
+    wasOverdue = isOverdue;
     writeToUrl(course, views);
   }
   learning.update(course);

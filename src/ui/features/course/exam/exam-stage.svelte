@@ -23,7 +23,7 @@
   const { router, learning } = views;
   const view = new ExamView(views);
   const [, start] = $derived(router.topic.split('/'));
-  const open = $derived(view.exam.isOpen && !start ? view.running : undefined);
+  const open = $derived(view.exam.isOpen && !view.exam.isOverdue && !start ? view.running : undefined);
   const result = $derived.by(() => {
     const all = view.exam.results;
     return start ? all.find(({ startedMs }) => `${startedMs}` === start) : view.running ? undefined : all[0];

@@ -42,8 +42,9 @@
           {#if !isOver}<ExamClock />{/if}
         </div>
         <p class="soft">{view.exam.hasMoved ? texts.moved : isOver ? texts.ended : texts.running}</p>
+        {#if isOver && view.running.endedMs === undefined}<p class="soft">{texts.wrongClock}</p>{/if}
         <div class="exam-row">
-          <Button variant="primary" disabled={parameters.readonly} onclick={() => view.resume()}>
+          <Button variant="primary" disabled={parameters.readonly} onclick={() => (isOver ? view.grade() : view.resume())}>
             {isOver ? texts.grade : texts.resume}
           </Button>
           <Button disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</Button>

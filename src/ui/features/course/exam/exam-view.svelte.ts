@@ -69,6 +69,12 @@ export class ExamView {
     await this.exam.resume();
   }
 
+  /** Grades an exam whose time is up. If the clock was corrected meanwhile, the exam continues instead. */
+  async grade(): Promise<void> {
+    await this.resume();
+    if (this.exam.isOverdue) await this.exam.end();
+  }
+
   /** Resolves to the indexes of the tasks in which a command is running, including one that was just entered. */
   async busyTasks(): Promise<number[]> {
     await this.#views.terminals.front?.untilLineStarts();
