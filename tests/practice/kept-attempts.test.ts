@@ -229,6 +229,26 @@ test('a lesson that has changed or was dropped is replayed, with its files recov
   expect(device.storage.recovered).toContain('a.txt: 5.md');
 });
 
+test('the files of a renamed task are recovered once, and its attempt is still there if the old name returns', async () => {
+  const text = readFileSync(`src/lessons/content/tasks/workloads/${TASK}.md`, 'utf8');
+  const device = createDevice({ files: { 'old.md': text, 'other.md': OWN } });
+  const { settle, course, practice, run } = await device.openTab();
+  await settle(practice.resume('old.md'));
+  await run('echo mine > a.txt');
+  await settle(course.choose('other.md'));
+  await run('echo stays > b.txt');
+  await settle(course.close());
+  expect(device.storage.recovered).toEqual([]);
+  delete device.files!['old.md'];
+  Object.assign(device.files!, { 'new.md': text, 'third.md': OWN });
+  await settle(practice.resume('new.md'));
+  await settle(course.choose('third.md'));
+  expect(device.storage.recovered).toEqual(['a.txt: mine']);
+  device.files!['old.md'] = text;
+  await settle(practice.resume('old.md'));
+  expect(await run('cat a.txt')).toBe('mine');
+});
+
 test('a tab that has lost its lesson does not move the learner, and Start over with Undo forgets no hint', async () => {
   const { openTab } = createDevice();
   const [stale, { settle, course, lab, run }] = [await openTab(), await openTab()];

@@ -36,6 +36,8 @@ export interface AttemptHead {
   /** The modification times of the home directory's files after the setup, by path. A file that differs is the learner's work. */
   readonly given: Readonly<Record<string, number>>;
   readonly view: AttemptView;
+  /** Set once `recoverOrphans` has copied this save's files. */
+  readonly isRecovered?: true;
 }
 
 export interface StoredAttempt<State = unknown> {
@@ -133,6 +135,21 @@ export class AttemptStore {
     return this.#enqueue(async () => forAll((await this.#heads()).filter(isObsolete), ({ key }) => this.#delete(key)));
   }
 
+  /** Copies the files of the attempts whose lesson or task is gone, once. The attempts stay, because their files may come back. */
+  async recoverOrphans(isOrphan: (head: AttemptHead) => Promise<boolean>): Promise<void> {
+    for (const head of await this.#heads())
+      if (head.hasWork && !head.isRecovered && (await isOrphan(head))) await this.#enqueue(() => this.#recoverOrphan(head.key));
+  }
+
+  #recoverOrphan(key: string): Promise<void> {
+    return this.#unlessOpen(key, async () => {
+      const [attempt, head] = await Promise.all([this.read(key), this.#storedHead(key)]);
+      if (!attempt || !head) return;
+      await this.recover(attempt.head, homeFilesIn(attempt.snapshot));
+      await this.device.values.write({ [`head/${key}`]: { ...head, isRecovered: true } });
+    });
+  }
+
   async recover({ key, title, given, hasWork }: AttemptHead, files: readonly HomeFile[]): Promise<void> {
     // A scenario is also stored in the middle of a setup, whose files aren't in `given` yet.
     if (key.startsWith('scenario/') && !hasWork) return;
@@ -195,13 +212,16 @@ export class AttemptStore {
     if (isExamKey(newKey)) return;
     const others = (await this.#heads()).filter(({ key }) => key !== newKey && !isExamKey(key));
     const surplus = others.sort((a, b) => Number(isTouched(b)) - Number(isTouched(a)) || b.atMs - a.atMs).slice(ATTEMPTS_MAX - 1);
-    for (const { key } of surplus.filter((head) => isNewTouched || !isTouched(head))) {
-      const claim = await this.device.claim(key);
-      try {
-        if (claim.isOwner) await this.#delete(key);
-      } finally {
-        await claim.release();
-      }
+    for (const { key } of surplus.filter((head) => isNewTouched || !isTouched(head))) await this.#unlessOpen(key, () => this.#delete(key));
+  }
+
+  /** Works on an attempt while holding its lock, unless a tab has it open. */
+  async #unlessOpen(key: string, work: () => Promise<void>): Promise<void> {
+    const claim = await this.device.claim(key);
+    try {
+      if (claim.isOwner) await work();
+    } finally {
+      await claim.release();
     }
   }
 }

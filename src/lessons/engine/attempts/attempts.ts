@@ -5,6 +5,9 @@ import { OpenAttempt, type AttemptHost, type AttemptSubject } from './open-attem
 
 const RETRY_AFTER_MS = 10_000;
 
+/** Returns the path in a key from `keyOf`, or undefined if the key isn't that of an author's lesson or task. */
+const authorsFileOf = (key: string): string | undefined => /^(?:lesson|task)\/(.*[./:].*?)(?:~[^./]*)?$/.exec(key)?.[1];
+
 export class Attempts {
   readonly store: AttemptStore;
   current: OpenAttempt | undefined;
@@ -17,6 +20,8 @@ export class Attempts {
   constructor(
     private readonly host: Omit<AttemptHost, 'store'>,
     private readonly progress: { readonly resets: number },
+    /** Whether an author's lesson or task can still be read. */
+    private readonly exists: (id: string) => Promise<boolean>,
   ) {
     this.store = new AttemptStore(host.device, {
       onChange: () => {
@@ -89,7 +94,16 @@ export class Attempts {
       previous?.ended ?? Promise.resolve(),
     );
     this.current.problem = this.#readProblem;
+    // An author's file that has no attempt yet may be one that was renamed.
+    if (device.keepsAttempts && !subject.from && authorsFileOf(subject.key)) void this.#recoverOrphans();
     return this.current;
+  }
+
+  #recoverOrphans(): Promise<void> {
+    return this.store.recoverOrphans(async ({ key }) => {
+      const id = authorsFileOf(key);
+      return id !== undefined && !(await this.exists(id));
+    });
   }
 
   /** Ends the open attempt. Await `current.save()` first, unless the cluster is already gone. */

@@ -54,3 +54,6 @@ export async function readableHeads<Head>(source: Source, kind: 'lesson' | 'task
 }
 
 export const hasBuiltIn = ({ course }: Source): boolean => course?.builtInContent ?? true;
+
+export const hasOwnFile = async ({ ownText }: Source, id: string): Promise<boolean> =>
+  Boolean(await ignoreFailure(ownText?.(id), 'a file that is gone fails to load'));

@@ -8,7 +8,7 @@ import { openFake } from '../../../lab/fake-data-centre.ts';
 import { flushPromises } from '../../../lab/flush-promises.ts';
 
 const attemptsOn = (device: FakeDevice, more: Partial<Device> = {}, resets = 0) =>
-  new Attempts({ device: device.tab(more).device, realWallMs: () => 1_000, onChange: () => undefined }, { resets });
+  new Attempts({ device: device.tab(more).device, realWallMs: () => 1_000, onChange: () => undefined }, { resets }, async () => true);
 
 /** Opens an attempt at `lesson/a`, whose state is the object `state`. */
 async function openTab(device: FakeDevice, more: Partial<Device> = {}) {
