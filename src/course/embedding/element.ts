@@ -3,6 +3,7 @@
  * runs under the host page's Content Security Policy, so it writes no HTML strings, style elements or globals.
  */
 import { attributeSpellings, CLUSTER_ATTRIBUTES, LAB_ATTRIBUTES, PARAMETER_ATTRIBUTES } from '#course';
+import { nameCluster, traitsOf } from './cluster-names.ts';
 import { FIGURE_HEIGHT_PX } from './figures.ts';
 import { frameNameFor } from './frame-name.ts';
 import { isEnvelope, PROTOCOL, type FrameEvents } from './protocol.ts';
@@ -16,11 +17,20 @@ const TAG = 'tabernetes-lab';
 const DOCK = '@dock';
 /** Attributes that a running lab can apply, and the method for each. Changing other parameters reloads the frame. */
 const LIVE_ATTRIBUTES: Readonly<Record<string, string>> = { lang: 'setLang', lesson: 'load' };
+/** The parameters that say where a frame's cluster comes from. An element with none of them gets a stored cluster of its own. */
+const CLUSTER_SOURCES = ['cluster', 'ephemeral', 'figure', 'lesson', 'task'];
+/** The attributes by which such an element is recognized at the next visit. The order is part of the stored hash. */
+const TRAIT_ATTRIBUTES = ['src', 'title', 'panels', 'run', 'readonly', 'topology', 'control-planes', 'workers', 'addons'];
 const FIRST_HEIGHT_PX = 560;
 const HEIGHT_MAX_PX = 4000;
 
 const valueOf = (element: Element, name: string): string | undefined =>
   attributeSpellings(name).flatMap((each) => element.getAttribute(each) ?? [])[0];
+
+function needsClusterName(element: Element): boolean {
+  const inSource = new URLSearchParams(/\?[^#]*/.exec(element.getAttribute('src') ?? '')?.[0]);
+  return !CLUSTER_SOURCES.some((name) => element.hasAttribute(name) || inSource.has(name));
+}
 
 interface OpenCall {
   readonly message: object;
@@ -43,6 +53,8 @@ export abstract class LabElement extends HTMLElement {
   #ids = 0;
   #isInPage = false;
   #hasRun = false;
+  /** Whether the frame opens only once the page has loaded, because its cluster's name depends on the elements below. */
+  #isWaitingForPage = false;
   /** The cluster attributes, as JSON, at the time the frame was opened. They're compared later to see if the frame is outdated. */
   #openedAttributesJson = '';
   #themeInSource: string | null = null;
@@ -66,7 +78,7 @@ export abstract class LabElement extends HTMLElement {
   }
 
   disconnectedCallback(): void {
-    this.#isInPage = false;
+    this.#isInPage = this.#isWaitingForPage = false;
     removeEventListener('message', this.#onMessage);
     this.#unwatchTheme?.();
     this.#end('the lab has left the page');
@@ -130,7 +142,7 @@ export abstract class LabElement extends HTMLElement {
   /** Calls a lab method once the lab has started. Rejects if the method fails, or if the frame closes before it responds. */
   call(method: string, ...params: unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      if (!this.#frame) throw new Error('the lab is not in the page');
+      if (!this.#frame && !this.#isWaitingForPage) throw new Error('the lab is not in the page');
       const id = ++this.#ids;
       // Clone the message now, so that an uncloneable argument rejects this call, instead of throwing later when queued calls are posted.
       const message = structuredClone({ tabernetes: PROTOCOL, id, method, params });
@@ -139,7 +151,7 @@ export abstract class LabElement extends HTMLElement {
     });
   }
 
-  #address(): string | undefined {
+  #address(ownCluster: string): string | undefined {
     const source = this.getAttribute('src') || this.defaultSource;
     // Parse the URL with a link element, because an old browser lacks `URL.canParse`. It should still load the frame, which then tells the
     // user that the browser is too old. An invalid URL gives the link no protocol.
@@ -164,22 +176,34 @@ export abstract class LabElement extends HTMLElement {
     // Give an element without a `cluster` name a cluster of its own. A lesson or task creates its own cluster, so it needs no stored one.
     if (!query.has('cluster') && !query.has('ephemeral') && !query.has('figure')) {
       if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
-      else query.set('cluster', this.#freeCluster());
+      else query.set('cluster', ownCluster);
     }
     this.#cluster = query.get('cluster');
     return address.href;
   }
 
-  #freeCluster(): string {
-    const taken = [...document.querySelectorAll(TAG)].map((other) => other !== this && #cluster in other && other.#cluster);
-    let number = 1;
-    while (taken.includes(`lab-${number}`)) number++;
-    return `lab-${number}`;
+  #nameCluster(): string | undefined {
+    const all = [...new Set([...document.querySelectorAll(TAG), this])];
+    const nameOf = (other: Element): string | undefined => (other !== this && #cluster in other && other.#cluster) || undefined;
+    const unnamed = all.filter(needsClusterName);
+    const seen = unnamed.map((each) => ({ ...traitsOf(each, TRAIT_ATTRIBUTES), name: nameOf(each) }));
+    return nameCluster(
+      seen,
+      unnamed.indexOf(this),
+      all.flatMap((each) => nameOf(each) ?? []),
+    );
   }
+
+  readonly #onPageLoaded = (): void => {
+    if (this.#isWaitingForPage) this.#open();
+  };
 
   /** Opens the lab in a new iframe. It never reuses the old one, because changing `src` would add an entry to the page's history. */
   #open(): void {
-    const address = this.#address();
+    const ownCluster = needsClusterName(this) ? this.#nameCluster() : '';
+    this.#isWaitingForPage = ownCluster === undefined;
+    if (ownCluster === undefined) return document.addEventListener('readystatechange', this.#onPageLoaded, { once: true });
+    const address = this.#address(ownCluster);
     if (!address) {
       const message = `${TAG}: src is not an http or https URL`;
       this.#end(message);

@@ -127,6 +127,18 @@ describe('the element', () => {
     await expect.poll(() => site.page.evaluate('[heard.resize.at(-1)?.height - one.clientHeight, two.clientHeight]')).toEqual([0, 300]);
   });
 
+  test.each(['defer', ''])('keeps its cluster when another is added above it, with <script %s>', async (defer) => {
+    const element = (text: string) => `<p>${text}</p><tabernetes-lab start="click"></tabernetes-lab>`;
+    async function clustersOf(...texts: string[]) {
+      await site.paste(`<script src="https://lab.example.org/tabernetes-lab.js" ${defer}></script>${texts.map(element).join('')}`);
+      return site.page.$$eval('tabernetes-lab', (all) =>
+        all.map(({ shadowRoot }) => new URL(shadowRoot!.querySelector('iframe')!.src).searchParams.get('cluster')),
+      );
+    }
+    expect(await clustersOf('Pods', 'Services')).toEqual(['lab-1', 'lab-2']);
+    for (const _visit of [1, 2]) expect(await clustersOf('Nodes', 'Pods', 'Services')).toEqual(['lab-3', 'lab-1', 'lab-2']);
+  });
+
   test('tells only of the current leader at the start, even if its view lags behind', async () => {
     await site.page.addInitScript(LATE_REDRAWS);
     await open();
