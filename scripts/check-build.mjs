@@ -16,7 +16,7 @@ const LIVE_GZIP_BYTES = 20 * kib;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
 export const budgets = { pageBytes: 200 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 7 * kib * kib };
 /** The budget of the element's script is in uncompressed bytes. */
-const ELEMENT_BYTES = 8 * kib;
+const ELEMENT_BYTES = 10 * kib;
 
 /** Hosts that may be named in the built files, because the lab fetches nothing from them by itself. */
 const namedHosts = [

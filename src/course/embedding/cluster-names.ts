@@ -99,8 +99,9 @@ export function nameCluster(seen: readonly Seen[], at: number, reserved: readonl
     return awaited.some((entry) => entry.name === own.name && TRAITS.every((key) => entry[key] === own[key])) ? own.name : undefined;
   try {
     localStorage.setItem(pageKey(), JSON.stringify(entries));
-  } catch {
-    // The storage is blocked or full, so the next visit goes by the earlier entries, or else by position.
+  } catch (error) {
+    // If the storage is blocked or full, the next visit goes by the earlier entries, or else by position.
+    if (!(error instanceof DOMException)) throw error;
   }
   return own.name;
 }
