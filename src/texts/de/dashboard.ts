@@ -89,8 +89,20 @@ export const dashboard: Catalogue['dashboard'] = {
   },
   yaml: {
     withStatus: 'mit Status',
-    conflict:
-      '409 Conflict: Das Objekt wurde inzwischen geändert, deine resourceVersion ist also veraltet. Verwerfen lädt die neueste Version.',
+    conflict: (fields) =>
+      `Während deiner Bearbeitung hat auch jemand anders ${fields} geändert. „Anwenden“ ersetzt das durch deine Version.`,
+    newConflict: (fields) =>
+      `Nichts wurde gespeichert, weil jemand anders gerade ${fields} geändert hat. „Anwenden …“ zeigt den Unterschied.`,
+    onlyOne: 'Hier kannst du nur ein Objekt bearbeiten. Nimm für die anderen „Erstellen …“.',
+    noObject: 'Der Text enthält kein Objekt.',
+    noKind: (document) => `Einem Objekt in Dokument ${document} fehlt apiVersion oder kind.`,
+    unknownKind: (kind, version) => `Der Cluster kennt ${kind} in ${version} nicht.`,
+    triedInOrder:
+      'Der Probelauf hat Folgendes abgelehnt. Vielleicht braucht ein Objekt nur eines darüber, deshalb versucht „Erstellen“ alle der Reihe nach.',
+    createdEarlier: (object) => `${object}: schon erstellt`,
+    created: (objects) => `Erstellt: ${objects}.`,
+    notCreated: (object, reason) => `${object} ließ sich nicht erstellen: ${reason}`,
+    notSaved: 'Das ist die Vorschau eines Probelaufs.',
     label: 'YAML',
     check: 'Prüfen',
     create: 'Erstellen',

@@ -89,8 +89,18 @@ export const english = {
   },
   yaml: {
     withStatus: 'include status',
-    conflict:
-      '409 Conflict: the object changed while you were editing, so your resourceVersion is out of date. Click Discard to load the latest version.',
+    conflict: (fields: string) => `While you were editing, someone else also changed ${fields}. Apply replaces that with your version.`,
+    newConflict: (fields: string) =>
+      `Nothing was saved, because someone else has just changed ${fields}. Click Apply… to see the difference.`,
+    onlyOne: 'You can edit only one object here. Use Create… for the others.',
+    noObject: 'The text has no object.',
+    noKind: (document: number) => `An object in document ${document} has no apiVersion or no kind.`,
+    unknownKind: (kind: string, version: string) => `The cluster has no kind ${kind} in ${version}.`,
+    triedInOrder: 'The dry run refused the following. An object may just need one above it, so Create tries them all in order.',
+    createdEarlier: (object: string) => `${object}: already created`,
+    created: (objects: string) => `Created ${objects}.`,
+    notCreated: (object: string, reason: string) => `Couldn’t create ${object}: ${reason}`,
+    notSaved: 'This is a preview of a dry run.',
     label: 'YAML',
     check: 'Check',
     create: 'Create',

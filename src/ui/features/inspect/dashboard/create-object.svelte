@@ -1,7 +1,8 @@
-<!-- The editor for creating an object from YAML. A server-side dry run validates it first. -->
+<!-- The editor for creating objects from YAML. A server-side dry run validates them first. -->
 <script lang="ts">
   import { dashboardTexts } from '#texts/en/dashboard.ts';
   import { getViews } from '../../../state/context.ts';
+  import type { Saved } from './plan.ts';
   import { listPath, type Resource } from './resources.ts';
   import { skeletonOf } from './skeletons.ts';
   import YamlEditor from './yaml-editor.svelte';
@@ -14,9 +15,11 @@
   const { resource, namespace, onDone }: Props = $props();
   const { router } = getViews();
 
-  function close(answer = ''): void {
-    const name = /^ {2}name: "?(.+?)"?$/m.exec(answer)?.[1];
-    if (name) router.showObject(resource.plural, resource.isNamespaced ? namespace : '', name);
+  /** Goes to the new object if it's the only one, and of this list's kind. Otherwise the list names them all. */
+  function close(saved?: Saved): void {
+    const [first, ...others] = saved?.created ?? [];
+    const { name, namespace: own = '' } = first?.metadata ?? {};
+    if (first?.kind === resource.kind && name && others.length === 0) router.showObject(resource.plural, own, name);
     onDone();
   }
 </script>
@@ -25,7 +28,7 @@
   <YamlEditor
     original={skeletonOf(resource, namespace)}
     path={listPath(resource, namespace)}
-    isNew
+    createsIn={namespace}
     line="kubectl create -f {resource.kind.toLowerCase()}.yaml"
     onClose={close}
   />

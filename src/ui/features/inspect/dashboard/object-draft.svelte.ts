@@ -1,27 +1,30 @@
 /** An object's YAML while it's being edited. Until the user changes it, it follows the object in the cluster. */
-import { Refusal } from '../../../state/lab/refusal.ts';
 import { Task } from '../../../components/task.svelte.ts';
-import { runApiTask, type Client } from './api-task.ts';
+import { runApiTask } from './api-task.ts';
 import type { Api } from './api.svelte.ts';
-import { withoutManagedFields } from './yaml-text.ts';
-
-const YAML = 'application/yaml';
+import { Creation } from './create-objects.ts';
+import type { Plan, Saved } from './plan.ts';
+import { checkUpdate } from './update-object.ts';
 
 export interface DraftTarget {
   /** The object as it is now, or the skeleton of a new one. */
   readonly original: string;
   /** The object's path, or that of the list to create it in. */
   readonly path: string;
-  readonly isNew?: boolean;
+  /** Set for new objects: the namespace for those that name none. */
+  readonly createsIn?: string;
   /** The equivalent kubectl command. */
   readonly line: string;
 }
 
 export class ObjectDraft {
   readonly task = new Task();
-  /** The result of a successful dry run. Saving sends exactly the request that was checked. */
-  preview = $state.raw<{ readonly before: string; readonly after: string; readonly body: string; readonly path: string }>();
+  /** The result of the dry run. Saving sends the text that was checked. */
+  preview = $state.raw<Plan>();
   #edited = $state<string>();
+  /** The object's text when the user began to change it. */
+  #base = '';
+  readonly #creation = new Creation();
   readonly #api: Api;
   readonly #target: () => DraftTarget;
 
@@ -35,15 +38,13 @@ export class ObjectDraft {
   }
 
   set text(text: string) {
-    this.#edited = text === this.#target().original ? undefined : text;
+    const { original } = this.#target();
+    if (this.#edited === undefined) this.#base = original;
+    this.#edited = text === original ? undefined : text;
   }
 
   get isChanged(): boolean {
     return this.#edited !== undefined;
-  }
-
-  get isConflict(): boolean {
-    return !this.#target().isNew && this.task.error instanceof Refusal && this.task.error.code === 409;
   }
 
   discard(): void {
@@ -52,27 +53,25 @@ export class ObjectDraft {
   }
 
   check(): Promise<void> {
-    const { original, path, isNew } = this.#target();
-    const body = this.text;
+    const { path, createsIn } = this.#target();
+    const [text, edited] = [this.text, this.#edited];
     return this.task.run(async () => {
-      const after = withoutManagedFields(await this.#send(this.#api, `${path}?fieldValidation=Strict&dryRun=All`, body));
-      if (body === this.text) this.preview = { before: isNew ? '' : original, after, body, path };
+      const plan = await (createsIn === undefined
+        ? checkUpdate(this.#api, path, this.isChanged ? this.#base : text, text)
+        : this.#creation.check(this.#api, text, createsIn));
+      if (edited === this.#edited) this.preview = plan;
     });
   }
 
-  /** Returns the saved object's YAML, or undefined if the task has an error. */
-  async save(): Promise<string | undefined> {
+  /** Resolves to undefined if the task has an error. */
+  async save(): Promise<Saved | undefined> {
     const { preview } = this;
     if (!preview || this.task.isBusy) return undefined;
-    let answer: string | undefined;
+    let saved: Saved | undefined;
     await runApiTask(this.task, this.#api, this.#target().line, async (client) => {
-      answer = await this.#send(client, `${preview.path}?fieldValidation=Strict`, preview.body);
+      saved = await preview.save(client);
     });
     this.preview = undefined;
-    return answer;
-  }
-
-  #send(client: Client, path: string, body: string): Promise<string> {
-    return client.send({ method: this.#target().isNew ? 'POST' : 'PUT', path, body, type: YAML, accept: YAML });
+    return saved;
   }
 }

@@ -1,4 +1,4 @@
-<!-- Edits or creates an object. The API server first checks it in a dry run, and nothing is saved until the user has seen the diff. -->
+<!-- Edits an object, or creates some. The API server first checks them in a dry run, and nothing is saved until the user has seen the diff. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { dashboardTexts } from '#texts/en/dashboard.ts';
@@ -9,18 +9,21 @@
   import { getDashboard } from './context.ts';
   import { draftFileName, leftDraft } from './left-draft.ts';
   import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
+  import type { Saved } from './plan.ts';
   import Button from '../../../components/button.svelte';
   import { getViews } from '../../../state/context.ts';
   import { placeOf } from '../../../state/place.ts';
   import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 
   interface Props extends DraftTarget {
-    /** `answer` is the saved object's YAML, or undefined if the user canceled. */
-    onClose: (answer?: string) => void;
+    /** `saved` is undefined if the user canceled. */
+    onClose: (saved?: Saved) => void;
   }
   const { onClose, ...target }: Props = $props();
   const { api, task: pageTask } = getDashboard();
   const draft = new ObjectDraft(api, () => target);
+  const isNew = $derived(target.createsIn !== undefined);
+  const warnings = $derived(draft.preview?.warnings ?? []);
   const texts = $derived(dashboardTexts().yaml);
   let editor = $state<CodeEditor>();
   let mainButton = $state<HTMLElement>();
@@ -29,7 +32,7 @@
   const views = getViews();
   const { recovered } = views;
   const place = placeOf(views);
-  const left = untrack(() => (target.isNew ? leftDraft(views, target.path) : undefined));
+  const left = untrack(() => (isNew ? leftDraft(views, target.path) : undefined));
   const id = left?.id ?? newFileId();
   if (left) draft.text = left.text;
 
@@ -42,9 +45,9 @@
   });
   $effect(() => () => recovered.release(id));
 
-  function close(answer?: string): void {
+  function close(saved?: Saved): void {
     recovered.remove(id);
-    onClose(answer);
+    onClose(saved);
   }
 
   async function check(): Promise<void> {
@@ -53,13 +56,13 @@
   }
 
   async function save(): Promise<void> {
-    const answer = await draft.save();
-    if (answer === undefined) return;
-    close(answer);
+    const saved = await draft.save();
+    if (!saved) return;
+    close(saved);
     // Wait a tick before showing the result, because navigating to the new object's page clears the page's task.
     await tick();
     pageTask.reset(draft.task.command, draft.task.requests);
-    pageTask.message = () => dashboardTexts().yaml.stored;
+    pageTask.message = saved.summary;
   }
 
   async function backToEditor(): Promise<void> {
@@ -74,7 +77,7 @@
 <div class="yaml-editor">
   <div class="tools wrapping-row">
     <Button variant="primary" aria-disabled={draft.task.isBusy} bind:element={mainButton} onclick={draft.preview ? save : check}>
-      {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
+      {#if isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
     </Button>
     {#if draft.preview}
       <Button onclick={backToEditor}>{texts.back}</Button>
@@ -82,11 +85,13 @@
       <Button onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</Button>
     {/if}
     <Button onclick={() => close()}>{texts.cancel}</Button>
-    <span class="soft" role="status">{draft.task.isBusy ? dashboardTexts().asking : draft.preview ? texts.accepted : ''}</span>
+    <span class="soft" role="status">
+      {draft.task.isBusy ? dashboardTexts().asking : !draft.preview ? '' : warnings.length > 0 ? texts.notSaved : texts.accepted}
+    </span>
   </div>
-  {#if draft.task.error}
+  {#if draft.task.error || warnings.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
-    <p class="breakable" role="alert" tabindex="0">{draft.task.errorText}{draft.isConflict ? `\n${texts.conflict}` : ''}</p>
+    <p class={['breakable', { warning: !draft.task.error }]} role="alert" tabindex="0">{draft.task.errorText || warnings.join('\n')}</p>
   {/if}
   {#if draft.preview}<DiffView before={draft.preview.before} after={draft.preview.after} />{/if}
   <div class="frame" hidden={draft.preview !== undefined}>
@@ -129,5 +134,8 @@
     padding-left: var(--s2);
     border-left: 3px solid var(--bad);
     white-space: pre-line;
+  }
+  .warning {
+    border-color: var(--warn);
   }
 </style>
