@@ -20,6 +20,8 @@ export interface FetchHead {
 /** A request from a workstation program to the lab. */
 export type LabRequest =
   | { readonly do: 'list' | 'reset' | 'locate-dashboard' }
+  /** Announces that nodes are about to be added or deleted. It rejects if the learner cancels. */
+  | { readonly do: 'prepare-undo' }
   | { readonly do: 'read-course'; readonly mapping?: CourseMapping | undefined }
   | { readonly do: 'announce-images'; readonly images: BuiltImages }
   | { readonly do: 'add'; readonly role: 'control-plane' | 'worker' }

@@ -21,6 +21,7 @@ export interface KeptTimeline {
  */
 export interface LabInternals {
   onDiscard: ((files: readonly HomeFile[]) => Promise<void>) | undefined;
+  readonly undoGuards: Set<() => Promise<boolean> | undefined>;
   readonly openedMs: number;
   readonly visitors: { visitOnly(targets: readonly VisitTarget[]): Promise<(string | undefined)[]> };
   readonly timeline: KeptTimeline;

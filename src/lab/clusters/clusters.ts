@@ -36,6 +36,8 @@ export class Clusters {
   /** The real time at which this lab was created. It tells one visit to a stored cluster from the next. */
   readonly openedMs: number;
   onDiscard: LabOptions['onDiscard'];
+  /** Each page with Undo takes a missing snapshot here, before a command adds or deletes nodes. False means that the learner canceled. */
+  readonly undoGuards = new Set<() => Promise<boolean> | undefined>();
   #queueTail: Promise<unknown> = Promise.resolve();
   /** The snapshot to resume from, set while a lesson is using this cluster's workers. */
   #suspended: ClusterSnapshot | undefined;

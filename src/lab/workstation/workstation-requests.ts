@@ -29,6 +29,9 @@ async function answerWorkstation(
   switch (request.do) {
     case 'list':
       return { machines: (await machines.list()).map(describe) };
+    case 'prepare-undo':
+      for (const guard of internalsOf(lab).undoGuards) if ((await guard()) === false) throw new Error('Canceled.');
+      return {};
     case 'add':
       return { machines: [describe(await machines.add({ role: request.role }))] };
     case 'power-on':

@@ -16,6 +16,17 @@ export const undo: Catalogue['undo'] = {
   irreversible: (step, reason) => `„${step}“ lässt sich nicht rückgängig machen. ${reason}`,
   noRedo: (reason) => `Wiederholen ist nicht möglich. ${reason}`,
   noSnapshot: { booting: 'Der Cluster war noch nicht fertig gestartet.', slow: 'Der Snapshot hat zu lange gedauert.' },
+  withoutSnapshot: {
+    waiting: {
+      title: 'Snapshot wird erstellt …',
+      means: (step) => `„${step}“ beginnt, sobald der Snapshot fertig ist. Ohne ihn bekommst du den jetzigen Cluster nicht zurück.`,
+    },
+    failed: {
+      title: 'Das Lab konnte keinen Snapshot erstellen',
+      means: (step) => `Wenn du mit „${step}“ fortfährst, bekommst du den jetzigen Cluster nicht zurück.`,
+    },
+    anyway: 'Ohne Snapshot fortfahren',
+  },
   command: 'Ein Befehl',
   newCluster: 'Neuer Cluster',
   loadFile: (name) => `${name} laden`,
@@ -57,7 +68,7 @@ export const undo: Catalogue['undo'] = {
   boot: {
     watch: 'Echten Start ansehen',
     means: 'Ersetzt diesen Cluster durch einen neuen, den kubeadm einrichtet. „Rückgängig“ holt deinen zurück.',
-    irreversible: 'Das Lab konnte keinen Snapshot erstellen. Alles in diesem Cluster geht verloren.',
+    irreversible: '„Rückgängig“ ist hier nicht verfügbar. Alles in diesem Cluster geht verloren.',
     anyway: 'Löschen und starten',
   },
 };

@@ -16,6 +16,17 @@ export const english = {
   irreversible: (step: string, reason: string) => `“${step}” can’t be undone. ${reason}`,
   noRedo: (reason: string) => `Redo isn’t available. ${reason}`,
   noSnapshot: { booting: 'The cluster was still starting.', slow: 'The snapshot took too long.' },
+  withoutSnapshot: {
+    waiting: {
+      title: 'Taking a snapshot…',
+      means: (step: string) => `“${step}” starts as soon as the snapshot is ready. Without it, you can’t get the current cluster back.`,
+    },
+    failed: {
+      title: 'The lab couldn’t take a snapshot',
+      means: (step: string) => `If you continue with “${step}”, you can’t get the current cluster back.`,
+    },
+    anyway: 'Continue without a snapshot',
+  },
   command: 'A command',
   newCluster: 'New cluster',
   loadFile: (name: string) => `Load ${name}`,
@@ -57,7 +68,7 @@ export const english = {
   boot: {
     watch: 'Watch a real boot',
     means: 'Replaces this cluster with a new one that kubeadm sets up. Undo brings yours back.',
-    irreversible: 'The lab couldn’t take a snapshot, so everything in this cluster will be lost.',
+    irreversible: 'Undo isn’t available here, so everything in this cluster will be lost.',
     anyway: 'Delete it and boot',
   },
 };

@@ -145,6 +145,7 @@ async function remove(invocation: Invocation): Promise<void> {
     invocation,
     "This deletes the lab's cluster and the files in your home directory, and starts a new cluster with nodes of the same size.",
   );
+  await askLab({ do: 'prepare-undo' });
   await print('* Deleting the cluster ...');
   await askLab({ do: 'reset' });
 }

@@ -35,6 +35,7 @@ export function findNode({ profile }: Invocation, nodes: readonly LabNode[], nam
 const namedNode = async (invocation: Invocation, name: string): Promise<LabNode> => findNode(invocation, await listNodes(invocation), name);
 
 export async function addNode({ askLab, print }: Invocation, role: 'control-plane' | 'worker'): Promise<void> {
+  await askLab({ do: 'prepare-undo' });
   await print(`* Adding a ${role === 'worker' ? 'worker' : 'control plane'} node ...`);
   const [added] = (await askLab({ do: 'add', role })).machines!;
   await print(`* Successfully added ${added!.name}!`);
@@ -62,6 +63,7 @@ async function deleteNode(invocation: Invocation): Promise<void> {
   if (role !== 'worker')
     throw new MinikubeError(`${name} is a control plane node. Run "kubeadm reset" on it first, and then remove it in the lab's Settings.`);
   await confirm(invocation, `This deletes the node ${name} with its disk and the pods on it.`);
+  await invocation.askLab({ do: 'prepare-undo' });
   await kubectl(invocation, await asAdmin(invocation), 'delete', 'node', name, '--ignore-not-found');
   await invocation.askLab({ do: 'remove', machine: name });
   await invocation.print(`* Node ${name} was successfully deleted.`);

@@ -28,8 +28,9 @@
     if (!isConfirmed) return;
     isResetting = true;
     try {
-      await lab.undo.run(texts.deleteIt, () => lab.lab?.reset());
-      router.deselect();
+      // Load it only now, because this component is part of the first paint.
+      const { runDestructive } = await import('../../state/undo/destructive.ts');
+      if (await runDestructive(lab.undo, texts.deleteIt, () => lab.lab?.reset())) router.deselect();
     } catch (error) {
       lab.notify(() => frameTexts().notices.notStarted(reasonOf(error)), 'bad');
     } finally {

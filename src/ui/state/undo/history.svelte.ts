@@ -4,6 +4,7 @@
  */
 import type { Lab, SnapshotInfo } from '#lab';
 import { ignoreFailure } from '#stdlib';
+import { undoTexts } from '#texts/en/undo.ts';
 import type { Translatable } from '#texts/text-of.ts';
 
 export const STEPS_MAX = 50;
@@ -14,7 +15,7 @@ const ACTIONS_MAX = 12;
  * a busy device.
  */
 export const CHANGE_DELAY_MS = 1_500;
-/** The longest that an action waits for its snapshot, in real time. */
+/** How long an action waits for its snapshot, in real time. An ordinary action then goes ahead, and a destructive one asks. */
 export const SNAPSHOT_WAIT_MS = 3_000;
 
 /** An undo step, with a snapshot of the cluster from before the learner's action. */
@@ -35,8 +36,6 @@ interface Undone {
 
 /** A command or UI action in progress. It becomes an undo step if it changes the cluster. */
 export interface Action {
-  /** Whether a snapshot was taken before it. */
-  readonly isUndoable: boolean;
   readonly label: Translatable;
   readonly before: SnapshotInfo | NoSnapshot;
   /** Set for a command that is known to only read, so that another command's change isn't attributed to it. */
@@ -49,7 +48,14 @@ export interface Action {
 /** Why there is no snapshot: the cluster was still starting, the snapshot took too long, or the lab refused it. */
 export type NoSnapshot = { readonly why: 'booting' | 'slow' } | { readonly why: 'refused'; readonly error: unknown };
 
+const SLOW: NoSnapshot = { why: 'slow' };
+
+const unlessSlow = <T>(promise: Promise<T>): Promise<T | void> =>
+  // eslint-disable-next-line no-restricted-globals -- the user's clock
+  Promise.race([promise, new Promise<void>((resolve) => setTimeout(resolve, SNAPSHOT_WAIT_MS))]);
+
 interface OpenAction extends Action {
+  before: Action['before'];
   readonly order: number;
   hasChanged: boolean;
   /** The timer that waits for late changes. It's set once the action has ended. */
@@ -60,6 +66,8 @@ export interface HistoryOptions {
   readonly snapshots: Pick<Lab['snapshots'], 'take' | 'restore' | 'remove'>;
   isBooting(): boolean;
   onStep(step: Step): void;
+  /** Asks whether a destructive action may go ahead without its snapshot. `signal` withdraws the question. */
+  mayGoWithout(label: Translatable, reason: NoSnapshot, signal?: AbortSignal): Promise<boolean>;
   /** Called when an action has changed something without a snapshot before it. */
   onIrreversible(label: Translatable, reason: NoSnapshot): void;
 }
@@ -90,12 +98,35 @@ export class History {
   /** Takes the snapshot for an action, and resolves when the action may start. It never rejects. */
   async begin(label: Translatable): Promise<Action> {
     await this.#restoring;
-    const before = this.#options.isBooting() ? ({ why: 'booting' } as const) : await this.#take();
+    return this.#open(label, this.#options.isBooting() ? { why: 'booting' } : await this.#takeInTime());
+  }
+
+  /** Like `begin`, for an action that must have its snapshot or the learner's consent. Resolves to undefined if they cancel. */
+  async beginDestructive(label: Translatable): Promise<Action | undefined> {
+    await this.#restoring;
+    const before = await this.#takeOrAsk(label);
+    return before && this.#open(label, before);
+  }
+
+  /**
+   * Gives the running command a snapshot, because it has turned out to be destructive, and resolves to whether it may continue. Returns
+   * undefined if no command lacks one.
+   */
+  protectCommand(): Promise<boolean> | undefined {
+    const action = this.#actions.findLast(({ isReadOnly, timer }) => !isReadOnly && timer === undefined);
+    if (!action || 'id' in action.before) return undefined;
+    return this.#takeOrAsk(action.label).then((before) => {
+      if (before && this.#actions.includes(action)) [action.before, action.hasChanged] = [before, false];
+      else if (before) this.#remove(before);
+      return before !== undefined;
+    });
+  }
+
+  #open(label: Translatable, before: Action['before']): Action {
     const action: OpenAction = {
       label,
       before,
       order: ++this.#order,
-      isUndoable: 'id' in before,
       hasChanged: false,
       isReadOnly: false,
       // eslint-disable-next-line no-restricted-globals -- the user's clock
@@ -150,12 +181,14 @@ export class History {
 
   /**
    * Undoes a step, by default the last one, and everything after it. `onBegin` is called with that step. It resolves to the reason why Redo
-   * isn't possible, if there is one. If it rejects, the cluster and the history are unchanged.
+   * isn't possible, if there is one. If it rejects, or the learner cancels before `onBegin`, the cluster and the history are unchanged.
    */
   goBack(wanted: Step | undefined, onBegin: (step: Step) => void): Promise<NoSnapshot | undefined> {
     return this.#whileRestoring(async () => {
       const known = this.steps.at(-1);
+      // Wait however long it takes, because the lab would start the restore only after this snapshot anyway.
       const present = await this.#take();
+      if (!('id' in present) && !(await this.#options.mayGoWithout(() => undoTexts().undo, present))) return undefined;
       // Look for the last step again: taking the snapshot may have added a step for a late change, or evicted older snapshots.
       const step = wanted ?? this.steps.at(-1) ?? known;
       try {
@@ -206,14 +239,38 @@ export class History {
     }
   }
 
-  async #take(): Promise<SnapshotInfo | NoSnapshot> {
-    const taking = this.#options.snapshots.take().catch((error: unknown): NoSnapshot => ({ why: 'refused', error }));
-    // eslint-disable-next-line no-restricted-globals -- the user's clock
-    const taken = await Promise.race([taking, new Promise<void>((resolve) => setTimeout(resolve, SNAPSHOT_WAIT_MS))]);
-    if (!taken) void taking.then((tooLate) => this.#remove(tooLate));
-    // Close the actions that have ended, because the snapshot has made the lab report all their changes.
-    else if ('id' in taken) this.#close(({ timer }) => timer !== undefined);
-    return taken ?? { why: 'slow' };
+  async #take(): Promise<Action['before']> {
+    const ended = this.#actions.filter(({ timer }) => timer !== undefined);
+    const taken = await this.#options.snapshots.take().catch((error: unknown): NoSnapshot => ({ why: 'refused', error }));
+    // Close the actions that had ended, because the snapshot has made the lab report all their changes.
+    if ('id' in taken) this.#close((action) => action.timer !== undefined && ended.includes(action));
+    return taken;
+  }
+
+  async #takeInTime(): Promise<Action['before']> {
+    const taking = this.#take();
+    return (await unlessSlow(taking)) ?? this.#giveUp(taking);
+  }
+
+  /** Waits for a snapshot, and asks if it's slow or fails. Resolves to undefined if the learner cancels. */
+  async #takeOrAsk(label: Translatable): Promise<Action['before'] | undefined> {
+    const taking = this.#take();
+    if (!(await unlessSlow(taking))) {
+      const waiting = new AbortController();
+      void taking.then(() => waiting.abort());
+      const isSure = await this.#options.mayGoWithout(label, SLOW, waiting.signal);
+      if (!waiting.signal.aborted) {
+        const reason = this.#giveUp(taking);
+        return isSure ? reason : undefined;
+      }
+    }
+    const taken = await taking;
+    return 'id' in taken || (await this.#options.mayGoWithout(label, taken)) ? taken : undefined;
+  }
+
+  #giveUp(taking: Promise<Action['before']>): NoSnapshot {
+    void taking.then((tooLate) => this.#remove(tooLate));
+    return SLOW;
   }
 
   #addStep(step: Step): void {

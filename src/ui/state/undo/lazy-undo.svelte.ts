@@ -1,7 +1,7 @@
 /** The page's interface to Undo. Its code is fetched after the first paint, and only by a page that has a timeline or is a dock. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { Translatable } from '#texts/text-of.ts';
-import type { Action } from './history.svelte.ts';
+import type { Action, History } from './history.svelte.ts';
 import type { Undo, UndoView } from './undo.svelte.ts';
 
 type View = UndoView & { readonly notices: { addNotLoaded(error: unknown, retry: () => void): void } };
@@ -12,6 +12,7 @@ export class LazyUndo {
   /** Resolves to undefined if the code can't be fetched. */
   #loading: Promise<Undo | void> | undefined;
   #isLesson = false;
+  #loadError: unknown;
 
   start(view: View, lab: Lab, isLesson: boolean): void {
     this.#isLesson = isLesson;
@@ -19,6 +20,7 @@ export class LazyUndo {
       ({ Undo }) => (this.loaded = new Undo(view, lab, isLesson)),
       (error: unknown) => {
         this.#loading = undefined;
+        this.#loadError = error;
         view.notices.addNotLoaded(error, () => this.start(view, lab, this.#isLesson));
       },
     );
@@ -26,6 +28,13 @@ export class LazyUndo {
 
   get restoring(): Promise<unknown> | undefined {
     return this.loaded?.history.restoring;
+  }
+
+  /** Resolves to the history, or to undefined on a page without Undo. Rejects if its code couldn't be fetched. */
+  async history(): Promise<History | undefined> {
+    const undo = await this.#loading;
+    if (!undo && this.#loadError !== undefined) throw this.#loadError;
+    return undo?.history;
   }
 
   /** Takes the snapshot for an action that the caller starts and ends. */

@@ -2,14 +2,16 @@
  * Connects the undo history to the lab and to the timeline. The learner's cluster and a lesson's cluster each have their own history. For
  * each snapshot, it also remembers what the page showed, so that a restore brings back the timeline's marks and the activity log.
  */
-import type { Lab, SnapshotInfo } from '#lab';
+import type { internalsOf, Lab, SnapshotInfo } from '#lab';
+import { INTERNALS } from '#lab/internals-key';
 import { undoTexts } from '#texts/en/undo.ts';
 import { reasonOf } from '#texts/reason-of.ts';
 import { textOf, type Translatable } from '#texts/text-of.ts';
 import type { Fact } from '../../model/happenings.ts';
 import { clockText } from '../../model/lab-clock.ts';
 import type { Mark, Moment, Recording } from './recording.svelte.ts';
-import { History, type NoSnapshot, type Step } from './history.svelte.ts';
+import { mayGoWithout, reasonText } from './destructive.ts';
+import { History, type Step } from './history.svelte.ts';
 
 export interface UndoView {
   readonly boot: { readonly phase: 'starting' | 'booting' | Moment['phase'] };
@@ -38,8 +40,6 @@ interface Outcome {
   readonly isWarning?: boolean;
 }
 
-const reasonText = (reason: NoSnapshot): string => (reason.why === 'refused' ? reasonOf(reason.error) : undoTexts().noSnapshot[reason.why]);
-
 /** Describes a list of steps by the first one's label and the number of others. */
 export const stepsText = ([first, ...rest]: readonly Step[]): string => undoTexts().andMore(textOf(first?.label ?? '…'), rest.length);
 
@@ -62,8 +62,8 @@ export class Undo {
     lab.on('change', () => this.history.noteChange());
     lab.on('restore', () => this.history.noteRestore());
     lab.on('snapshots', (snapshots) => this.#onSnapshots(snapshots));
-    lab.on('cluster', () => void this.#list());
-    void this.#list();
+    lab.on('cluster', () => this.#onCluster());
+    this.#onCluster();
   }
 
   get history(): History {
@@ -109,7 +109,8 @@ export class Undo {
         const steps = [first, ...history.steps.filter(({ order }) => order > first.order)];
         this.#describe = () => undoTexts().undone(stepsText(steps));
       });
-      const text = this.#describe!;
+      const text = this.#describe;
+      if (!text) return undefined;
       return noRedo ? { text: () => `${text()}. ${undoTexts().noRedo(reasonText(noRedo))}`, isWarning: true } : { text };
     });
   }
@@ -127,13 +128,14 @@ export class Undo {
   /** Restores a named snapshot, as a step that can itself be undone. */
   restoreNamed({ id, name }: SnapshotInfo): Promise<void> {
     return this.#restore(async () => {
-      const action = await this.history.begin(() => undoTexts().named.restoreNamed(name));
+      const action = await this.history.beginDestructive(() => undoTexts().named.restoreNamed(name));
+      if (!action) return undefined;
       await this.#lab.snapshots.restore(id).finally(() => action.end());
       return this.outcome ?? { text: () => undoTexts().restored(name) };
     });
   }
 
-  async #restore(work: () => Promise<Outcome>): Promise<void> {
+  async #restore(work: () => Promise<Outcome | undefined>): Promise<void> {
     if (this.isBusy) return;
     const front = this.#front;
     this.isBusy = true;
@@ -148,6 +150,13 @@ export class Undo {
       this.isBusy = false;
       this.#describe = undefined;
     }
+  }
+
+  readonly #protectCommand = (): Promise<boolean> | undefined => this.history.protectCommand();
+
+  #onCluster(): void {
+    (Reflect.get(this.#lab, INTERNALS) as ReturnType<typeof internalsOf> | undefined)?.undoGuards.add(this.#protectCommand);
+    void this.#list();
   }
 
   async #list(): Promise<void> {
@@ -187,6 +196,7 @@ export class Undo {
     const history = new History({
       snapshots: this.#lab.snapshots,
       isBooting: () => this.#view.boot.phase === 'booting',
+      mayGoWithout,
       onStep: (step) => {
         this.outcome = undefined;
         this.#mark(step);

@@ -16,6 +16,7 @@ import { isTemporary, placeOf } from '../place.ts';
 import { changingLines } from './changing-commands.ts';
 import { notRun } from './not-run.svelte.ts';
 import { UnfinishedStore, type Unfinished } from './unfinished-store.ts';
+import { runDestructive } from '../undo/destructive.ts';
 
 /** A command's snapshot is stored once it has run this long in real time. Most commands end sooner, and a snapshot has megabytes. */
 const STORE_AFTER_MS = 500;
@@ -74,11 +75,12 @@ export class UnfinishedCommands {
     requireKnownFormat(stored.format);
     const snapshot = decodeSnapshot(stored.snapshot);
     const label = (): string => savingTexts().cutOff.step(before!.label);
-    await this.#views.lab.undo.run(label, async () => {
+    const isRestored = await runDestructive(this.#views.lab.undo, label, async () => {
       const { id } = await internalsOf(this.#lab).adopt(snapshot);
       this.#views.learning.lesson?.session.adoptMark(id, stored.mark as ReturnType<LessonSession['storedMark']>);
       await this.#lab.snapshots.restore(id).finally(() => this.#lab.snapshots.remove(id));
     });
+    if (!isRestored) return;
     await this.#views.learning.course?.save();
     this.#store.replace(({ id }) => id === recordId);
     this.hasGoneBack = place === this.#visit?.place;

@@ -159,6 +159,7 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Start a new cluster…' }).click();
     expect(await resets.jsonValue()).toEqual({ count: 0 });
     await page.getByRole('button', { name: 'Delete and start over' }).click();
+    await page.getByRole('button', { name: 'Continue without a snapshot' }).click();
     await expect.poll(() => resets.jsonValue()).toEqual({ count: 1 });
   });
 
@@ -238,6 +239,7 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Create cluster…' }).click();
     expect(await page.evaluate(() => (globalThis as unknown as { asked: object }).asked)).toEqual({});
     await page.getByRole('button', { name: 'Delete and create' }).click();
+    await page.getByRole('button', { name: 'Continue without a snapshot' }).click();
     await expect
       .poll(() => page.evaluate(() => (globalThis as unknown as { asked: object }).asked))
       .toEqual({
@@ -261,6 +263,7 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Create cluster…' }).click();
     expect(await ran()).toEqual([]);
     await page.getByRole('button', { name: 'Delete and create' }).click();
+    await page.getByRole('button', { name: 'Continue without a snapshot' }).click();
     await expect.poll(ran).toEqual(removal);
     await open(new URL(page.url()).search);
     await expect.poll(ran).toEqual(removal);

@@ -9,6 +9,7 @@ import type { Views } from '../../../state/context.ts';
 import { pageCourse } from '../../../state/page-course.ts';
 import { specAddress } from '../../../state/parameters.ts';
 import { removeTaint } from '../../../state/remove-taint.ts';
+import { runDestructive } from '../../../state/undo/destructive.ts';
 import { changesFor, type Shape } from './presets.ts';
 
 interface Wanted {
@@ -65,7 +66,8 @@ export async function replaceCluster(views: Views, wanted: Wanted): Promise<void
   // Let the URL get its new history entry before the query changes.
   await tick();
   try {
-    await lab.undo.run(
+    await runDestructive(
+      lab.undo,
       () => undoTexts().newCluster,
       async () => {
         // Put the new spec in the URL, except in a course, whose cluster opens from a URL without any spec parameters.

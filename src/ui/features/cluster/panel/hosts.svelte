@@ -7,6 +7,7 @@
   import Notice from '../../../components/notice.svelte';
   import { Task } from '../../../components/task.svelte.ts';
   import { getViews } from '../../../state/context.ts';
+  import { runDestructive } from '../../../state/undo/destructive.ts';
 
   const { lab } = getViews();
   const words = $derived(panelTexts().hosts);
@@ -30,12 +31,13 @@
   async function remove(name: string, isConfirmed: boolean): Promise<void> {
     removing = undefined;
     if (isConfirmed)
-      await task.track(() =>
-        lab.undo.run(
+      await task.track(async () => {
+        await runDestructive(
+          lab.undo,
           () => panelTexts().hosts.removeOf(name),
           () => lab.lab?.machines.remove(name),
-        ),
-      );
+        );
+      });
   }
 </script>
 

@@ -5,6 +5,7 @@
 <script lang="ts">
   import type { Lab } from '#lab';
   import { getViews } from '../../../state/context.ts';
+  import { runDestructive } from '../../../state/undo/destructive.ts';
   import Confirm from '../../../components/confirm.svelte';
   import '../../workbench/saved-clusters/keep.css';
   import { undoTexts } from '#texts/en/undo.ts';
@@ -28,13 +29,13 @@
   }
 
   async function bootIfUndoable(lab: Lab): Promise<void> {
-    const action = await view.undo.begin(() => undoTexts().boot.watch);
-    isConfirming = !action?.isUndoable;
-    try {
-      if (!isConfirming) await boot(lab);
-    } finally {
-      action?.end();
-    }
+    isConfirming = !view.undo.loaded;
+    if (isConfirming) return;
+    await runDestructive(
+      view.undo,
+      () => undoTexts().boot.watch,
+      () => boot(lab),
+    );
   }
 
   function answer(lab: Lab, isSure: boolean): void {

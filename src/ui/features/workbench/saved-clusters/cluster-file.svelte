@@ -5,6 +5,7 @@
   import { undoTexts } from '#texts/en/undo.ts';
   import FilePicker from '../../../components/file-picker.svelte';
   import { getViews } from '../../../state/context.ts';
+  import { runDestructive } from '../../../state/undo/destructive.ts';
   import { clusterAddress } from './cluster-address.ts';
   import Confirm from '../../../components/confirm.svelte';
   import { Task } from '../../../components/task.svelte.ts';
@@ -20,18 +21,17 @@
 
   const save = () => saveCluster(lab, (learning.lesson?.lesson ?? learning.task?.task)?.id);
 
-  async function load(file: File): Promise<() => string> {
+  async function load(file: File): Promise<(() => string) | undefined> {
     const stop = lab.on('cluster', () => {
       // Update the URL so that a reload opens this cluster, regardless of the topology that the URL specified.
       if (lab.storage !== 'memory') addressBar.replaceQuery(clusterAddress(location.search, lab.cluster));
     });
-    await view.undo
-      .run(
-        () => undoTexts().loadFile(file.name),
-        () => lab.load(file),
-      )
-      .finally(stop);
-    return () => texts.loaded(file.name);
+    const isLoaded = await runDestructive(
+      view.undo,
+      () => undoTexts().loadFile(file.name),
+      () => lab.load(file),
+    ).finally(stop);
+    return isLoaded ? () => texts.loaded(file.name) : undefined;
   }
 
   function answer(isSure: boolean): void {

@@ -8,6 +8,8 @@ export function setUp() {
   const cluster = { value: 0, isBooting: false, takeMs: 10, refuses: '' };
   const kept = new Map<string, number>();
   const irreversible: string[] = [];
+  /** The questions so far. Each is answered after `ms`, unless it's withdrawn first. */
+  const learner = { asked: [] as string[], agrees: true, ms: 0 };
   let count = 0;
   const infoOf = (id: string): SnapshotInfo => ({ id, name: '', wallMs: 0 });
   const snapshots = {
@@ -32,6 +34,13 @@ export function setUp() {
     snapshots,
     isBooting: () => cluster.isBooting,
     onStep: () => undefined,
+    mayGoWithout: (label, { why }, signal) =>
+      new Promise((resolve) => {
+        learner.asked.push(`${textOf(label)}: ${why}`);
+        signal?.addEventListener('abort', () => resolve(false));
+        // eslint-disable-next-line no-restricted-globals -- the timers are fake
+        setTimeout(() => resolve(learner.agrees), learner.ms);
+      }),
     onIrreversible: (label, { why }) => irreversible.push(`${textOf(label)}: ${why}`),
   });
   const settle = async <T>(promise: Promise<T>): Promise<T> => (await Promise.all([promise, vi.advanceTimersByTimeAsync(20)]))[0];
@@ -46,5 +55,5 @@ export function setUp() {
   };
   const undo = (at?: number) => settle(history.goBack(at === undefined ? at : history.steps[at], () => undefined));
   const labels = (): string[] => history.steps.map(({ label }) => textOf(label));
-  return { cluster, kept, irreversible, snapshots, history, settle, change, act, undo, labels };
+  return { cluster, learner, kept, irreversible, snapshots, history, settle, change, act, undo, labels };
 }

@@ -99,3 +99,51 @@ describe('the history', () => {
     expect(labels()).toEqual(['step 1', 'step 2', 'one']);
   });
 });
+
+describe('a destructive action', () => {
+  const SLOW_MS = 2 * SNAPSHOT_WAIT_MS;
+  const finish = async <T>(promise: T) => (await Promise.all([promise, vi.advanceTimersByTimeAsync(3 * SLOW_MS)]))[0];
+
+  test.each([
+    ['takes its snapshot during a boot', { isBooting: true }, {}, [], 'undoable'],
+    ['waits for a slow snapshot', { takeMs: SLOW_MS }, { ms: 2 * SLOW_MS }, ['reset: slow'], 'undoable'],
+    ['can be canceled while it waits', { takeMs: SLOW_MS }, { agrees: false }, ['reset: slow'], 'canceled'],
+    ['stops waiting if the learner says so', { takeMs: SLOW_MS }, {}, ['reset: slow'], 'done'],
+    ['can be canceled if the snapshot fails', { refuses: 'take' }, { agrees: false }, ['reset: refused'], 'canceled'],
+    ['goes without a failed snapshot if the learner says so', { refuses: 'take' }, {}, ['reset: refused'], 'done'],
+  ])('%s', async (_name, trouble, answer, asked, result) => {
+    const { cluster, learner, history, change, labels, kept } = setUp();
+    Object.assign(cluster, trouble);
+    Object.assign(learner, answer);
+    const action = await finish(history.beginDestructive('reset'));
+    if (action) change(1);
+    expect([learner.asked, !action ? 'canceled' : labels().length > 0 ? 'undoable' : 'done']).toEqual([asked, result]);
+    expect([...kept.values()]).toEqual(result === 'undoable' ? [0] : []);
+  });
+
+  test('gives a running command the snapshot that it lacks, but leaves a script alone', async () => {
+    const { cluster, history, change, labels, undo } = setUp();
+    cluster.isBooting = true;
+    expect(history.protectCommand()).toBeUndefined();
+    await history.begin('remove a node');
+    change(1);
+    expect(await finish(history.protectCommand())).toBe(true);
+    expect(history.protectCommand()).toBeUndefined();
+    change(2);
+    expect(labels()).toEqual(['remove a node']);
+    await undo();
+    expect(cluster.value).toBe(1);
+  });
+
+  test('Undo itself waits for the snapshot that Redo needs, and asks if there is none', async () => {
+    const { act, cluster, learner, history, undo, labels } = setUp();
+    await act('one', 1);
+    await act('two', 2);
+    cluster.takeMs = SLOW_MS;
+    await finish(undo());
+    expect([cluster.value, history.undone.length]).toEqual([1, 1]);
+    [cluster.refuses, learner.agrees] = ['take', false];
+    await undo();
+    expect([cluster.value, labels(), learner.asked]).toEqual([1, ['one'], ['Undo: refused']]);
+  });
+});

@@ -220,14 +220,16 @@ test('Settings adds a named host, and removes one or boots again only after a co
   );
   await go('map/cluster');
   await facts().toMatchObject({ 'etcd members': '3', 'Can lose': '1 of 3', Zones: '3', Seed: '1' });
-  for (const [ask, confirm] of [
-    ['Remove spare', 'Remove'],
-    ['Watch a real boot', 'Delete it and boot'],
-  ] as const)
-    for (const answer of ['Cancel', confirm]) {
-      await button(ask).click();
-      await button(answer).click();
-    }
+  // A fake lab takes no snapshots.
+  const anyway = 'Continue without a snapshot';
+  for (const names of [
+    ['Remove spare', 'Cancel'],
+    ['Remove spare', 'Remove', 'Cancel'],
+    ['Remove spare', 'Remove', anyway],
+    ['Watch a real boot', 'Cancel'],
+    ['Watch a real boot', anyway],
+  ])
+    for (const name of names) await page.getByRole('button', { name, exact: true }).click();
   await go('map/cluster');
   await panel().getByLabel('Host name').fill(' lb-9 ');
   await button('Add blank host').click();
@@ -254,6 +256,7 @@ test('New cluster passes on every customized field, and nothing after Cancel', a
   await dialog.getByText('10 machines: 1 load balancer, 5 control plane nodes, 2 worker nodes, 2 hosts.').waitFor();
   await click('Create cluster…');
   await click('Delete and create');
+  await page.getByRole('button', { name: 'Continue without a snapshot' }).click();
   const spec = {
     kubernetesVersion: '1.34',
     proxyMode: 'nftables',
