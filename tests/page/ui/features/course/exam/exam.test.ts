@@ -272,7 +272,9 @@ describe('mock exams', () => {
     await realNow.evaluate((now) => void (Date.now = now));
 
     await leave(-60);
-    await lines('[data-exam=running]').toEqual(['Mock exam The exam has ended and is waiting to be graded. Grade exam Discard exam…']);
+    await lines('[data-exam=running]').toEqual([
+      'Mock exam The exam has ended and is waiting to be graded. If your device’s clock is wrong, correct it first. You can then continue the exam. Grade exam Discard exam…',
+    ]);
     await button('Grade exam').click();
     await says('[data-grading]').toMatch(/^Time is up\s+Couldn’t grade task 2: its cluster is no longer/);
     await button('Continue without its points').click();

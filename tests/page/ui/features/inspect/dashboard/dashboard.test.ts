@@ -168,7 +168,7 @@ describe('the dashboard', () => {
       await textOf('YAML').toContain('readyReplicas: 3');
     });
 
-    await step('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
+    await step('edits YAML: checks, shows what would change, stores, and keeps the text through a conflict', async () => {
       await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Edit' }).click();
       const field = page.getByRole('textbox', { name: 'YAML' });
       const change = async (from: string, to: string): Promise<void> => {
@@ -193,19 +193,25 @@ describe('the dashboard', () => {
       expect(await page.getByRole('group', { name: 'Changes' }).textContent()).not.toContain('managedFields');
       expect(await seriousViolations(page)).toEqual([]);
       await kubectl('annotate deployment web somebody=else');
+      await kubectl('scale deployment web --replicas=4');
       await button('Apply').click();
-      await page.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
-      await page.getByText('409 Conflict').waitFor();
-      await button('Discard').click();
-      const version = () => kubectl('get deployment web -o jsonpath={.metadata.resourceVersion}');
-      await kubectl('rollout status deployment/web');
-      await expect.poll(async () => (await editorText(field)).includes(`resourceVersion: "${await version()}"`)).toBe(true);
-      await change('somebody: else', 'somebody: me');
+      await page.getByText('Nothing was saved, because someone else has just changed spec.replicas.').waitFor();
+      expect(await editorText(field)).toContain('replicas: 2');
       await button('Apply…').click();
+      await page.getByText('someone else also changed spec.replicas').waitFor();
+      await page.getByText('−   replicas: 4').waitFor();
+      await button('Keep editing').click();
+      await kubectl('scale deployment web --replicas=3');
+      await change('replicas: 2', 'minReadySeconds: 1\n  replicas: 3');
+      await button('Apply…').click();
+      await page.getByText('+   minReadySeconds: 1').waitFor();
+      await kubectl('delete pod --selector=app=web');
+      await kubectl('rollout status deployment/web');
       await button('Apply').click();
       await page.getByText('Saved.', { exact: true }).waitFor();
       await page.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
-      expect(await kubectl('get deployment web -o yaml')).toContain('somebody: me');
+      expect(await kubectl('get deployment web -o yaml')).toMatch(/somebody: else.*minReadySeconds: 1/s);
+      await kubectl('wait deployment/web --for=jsonpath={.status.availableReplicas}=3');
     });
 
     await step('says why a pod is there: its owners, and the verdict on each node by plugin', async () => {
@@ -383,6 +389,45 @@ describe('the dashboard', () => {
       await textOf('About').toContain('Exposed by Service kube-dns, port 53');
     });
     await kubectl('delete namespace shop --wait=false');
+  });
+
+  test('creates every document in its own namespace, and only the rest after a partial failure', async () => {
+    const object = (kind: string, metadata: string) => `{apiVersion: v1, kind: ${kind}, metadata: {${metadata}}}`;
+    const list = `{apiVersion: v1, kind: List, items: [${object('Secret', 'name: b, namespace: many')}, ${object('ConfigMap', 'name: c')}]}`;
+    const text = (last: string) =>
+      [object('Namespace', 'name: many'), object('ConfigMap', 'generateName: a-, namespace: many'), list, object('ConfigMap', last)].join(
+        '\n---\n',
+      );
+    const field = page.getByRole('textbox', { name: 'YAML' });
+    const alert = () => expect.poll(() => page.locator('.yaml-editor [role=alert]').allInnerTexts().then(String));
+    async function check(last: string): Promise<void> {
+      await field.press('ControlOrMeta+a');
+      await page.keyboard.insertText(text(last));
+      await button('Check').click();
+    }
+    await open('#dashboard/configmaps/kube-public');
+    await button('Create…').click();
+    await check('name: Not_Valid');
+    await alert().toMatch(/ConfigMap Not_Valid: .* is invalid/);
+    expect(await button('Create').count()).toBe(0);
+
+    await check('name: d, namespace: missing');
+    await alert().toMatch(/tries them all in order/);
+    await button('Create').click();
+    await alert().toMatch(
+      /^Created Namespace many, ConfigMap many\/a-\w+, Secret many\/b, ConfigMap kube-public\/c\.\nCouldn’t create ConfigMap missing\/d: /,
+    );
+    expect(await editorText(field)).toBe(text('name: d, namespace: missing'));
+
+    await kubectl('delete secret b -n many');
+    await check('name: d, namespace: many');
+    await button('Create').click();
+    await page.getByText(/^Created Namespace many, .* ConfigMap many\/d\.$/).waitFor();
+    expect(await kubectl('get configmaps,secrets -n many -o name')).toMatch(
+      /^configmap\/a-\w+\nconfigmap\/d\nconfigmap\/kube-root-ca.crt\nsecret\/b\n$/,
+    );
+    await kubectl('delete configmap c -n kube-public');
+    await kubectl('delete namespace many --wait=false');
   });
 
   test("lists an object's own events and the cluster's warnings, newest first", async () => {
