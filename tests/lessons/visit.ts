@@ -22,6 +22,7 @@ export async function visit(
     kubernetesVersion?: string;
     nowMs?: number;
     scenario?: PageScenario;
+    course?: ConstructorParameters<typeof Course>[0]['course'];
     files?: Record<string, string>;
   },
   first?: { id: string; onRefused(error: unknown): void },
@@ -53,6 +54,7 @@ export async function visit(
       }),
       openLab,
       scenario: device.scenario,
+      course: device.course,
       kubernetesVersion: device.kubernetesVersion,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),
       schedule: queueMicrotask,

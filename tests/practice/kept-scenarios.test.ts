@@ -6,13 +6,16 @@ import { ATTEMPTS_MAX } from '#lessons';
 import { FakeDevice } from '../lessons/fake-device.ts';
 import { visit } from '../lessons/visit.ts';
 
-function createDevice() {
+function createDevice(published?: string[]) {
   const storage = new FakeDevice();
   let nowMs = 0;
   /** Opens a scenario's page, runs a setup that writes a file, and then the learner's command. */
   async function play(id: string, line?: string, key = 'a1') {
     const scenario = { id, key, title: id, cluster: { controlPlanes: 1, workers: 1 }, checks: { 1: 'step-1' } };
-    const { lab, settle, course } = await visit({ storage, keepsAttempts: true, nowMs: (nowMs += 1_000), scenario }, undefined, false);
+    const scenarios = published && Object.fromEntries(published.map((each) => [each, { ...scenario, id: each }]));
+    const own = scenarios && { content: [], builtInContent: true, read: () => Promise.resolve({}), scenarios };
+    const device = { storage, keepsAttempts: true, nowMs: (nowMs += 1_000), scenario, course: own };
+    const { lab, settle, course } = await visit(device, undefined, false);
     await lab.lessons.list();
     await settle(course().scenario!.open());
     const open = course().scenario!.present!;
@@ -44,5 +47,15 @@ test('a changed scenario starts over, and only the learner’s own files are rec
   const { storage, play } = createDevice();
   await play('shop', 'echo one > mine.txt');
   expect(await play('shop', 'ls *.txt', 'b2')).toEqual({ output: 'given.txt', loss: 'changed' });
+  expect(storage.recovered).toEqual(['mine.txt: one']);
+});
+
+test('the files of a renamed scenario are recovered, and those of the others stay', async () => {
+  const published = ['shop', 'other'];
+  const { storage, play } = createDevice(published);
+  await play('shop', 'echo one > mine.txt');
+  await play('other', 'echo two > mine.txt');
+  published[0] = 'store';
+  await play('store');
   expect(storage.recovered).toEqual(['mine.txt: one']);
 });

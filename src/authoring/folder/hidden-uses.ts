@@ -126,12 +126,10 @@ function indexed<Item>(items: readonly Item[], keyOf: (item: Item) => string): M
   return index;
 }
 
-/** Only a command that spells out its path publishes a draft, and only as a file. */
-function staysOut(scan: Scan, path: string, { kind, word }: Use): boolean {
+/** Whether a hidden file stays out even if the published course uses it. */
+function staysOut(scan: Scan, path: string): boolean {
   const { reason } = scan.hidden.get(path)!.hiding;
-  if (reason === FOR_DRAFT) return true;
-  const isDraftPage = reason === DRAFT && (isPage(path) || isScenarioIndex(path));
-  return isDraftPage && (kind !== 'command' || posix.basename(word) !== posix.basename(path) || isScenarioIndex(path));
+  return reason === FOR_DRAFT || (reason === DRAFT && (isPage(path) || isScenarioIndex(path)));
 }
 
 function restore(scan: Scan, path: string, isPreview: boolean, isShown = false): void {
@@ -171,7 +169,7 @@ export function restoreUsed(scan: Scan, root: string, course?: Scan, isMapped = 
     if (use.kind !== 'link') for (const { owner, path } of byName.get(posix.basename(use.word)) ?? []) follow(owner, path);
     const meant = filesMeant(use, search);
     for (const path of meant.length > 0 ? meant : onlyMatches(use, search)) {
-      if (staysOut(scan, path, use) || (!isPreview && scan.hidden.get(path)!.whyUnchosen)) continue;
+      if (staysOut(scan, path) || (!isPreview && scan.hidden.get(path)!.whyUnchosen)) continue;
       const isShown = isMarkdown(path) && use.kind === 'link';
       restore(scan, path, isPreview, isShown);
       if (isShown || !isMarkdown(path) || use.kind === 'scenario') follow(scan, path);

@@ -5,8 +5,14 @@ import { OpenAttempt, type AttemptHost, type AttemptSubject } from './open-attem
 
 const RETRY_AFTER_MS = 10_000;
 
-/** Returns the path in a key from `keyOf`, or undefined if the key isn't that of an author's lesson or task. */
-const authorsFileOf = (key: string): string | undefined => /^(?:lesson|task)\/(.*[./:].*?)(?:~[^./]*)?$/.exec(key)?.[1];
+/** The author's lesson, task or scenario that an attempt belongs to. */
+export type AuthorsWork = { readonly file: string } | { readonly scenario: string };
+
+/** Reads an attempt's key. Returns undefined for built-in content. */
+function authorsWorkOf(key: string): AuthorsWork | undefined {
+  const [, file, scenario] = /^(?:(?:lesson|task)\/(.*[./:].*?)(?:~[^./]*)?|scenario\/(.*))$/.exec(key) ?? [];
+  return file !== undefined ? { file } : scenario !== undefined ? { scenario } : undefined;
+}
 
 export class Attempts {
   readonly store: AttemptStore;
@@ -20,8 +26,8 @@ export class Attempts {
   constructor(
     private readonly host: Omit<AttemptHost, 'store'>,
     private readonly progress: { readonly resets: number },
-    /** Whether an author's lesson or task can still be read. */
-    private readonly exists: (id: string) => Promise<boolean>,
+    /** Whether the course still has it. */
+    private readonly exists: (work: AuthorsWork) => Promise<boolean>,
   ) {
     this.store = new AttemptStore(host.device, {
       onChange: () => {
@@ -95,14 +101,14 @@ export class Attempts {
     );
     this.current.problem = this.#readProblem;
     // An author's file that has no attempt yet may be one that was renamed.
-    if (device.keepsAttempts && !subject.from && authorsFileOf(subject.key)) void this.#recoverOrphans();
+    if (device.keepsAttempts && !subject.from && authorsWorkOf(subject.key)) void this.#recoverOrphans();
     return this.current;
   }
 
   #recoverOrphans(): Promise<void> {
     return this.store.recoverOrphans(async ({ key }) => {
-      const id = authorsFileOf(key);
-      return id !== undefined && !(await this.exists(id));
+      const work = authorsWorkOf(key);
+      return work !== undefined && !(await this.exists(work));
     });
   }
 

@@ -36,7 +36,7 @@ export interface CourseOptions {
   /** Loads a teacher's own lesson. Rejects with a user-facing message. */
   readonly ownText?: (id: string) => Promise<string>;
   /** The author's course, which has its own lessons, tasks and translations, and can disable the built-in ones. */
-  readonly course?: Pick<AuthorCourse, 'content' | 'builtInContent' | 'read'> | undefined;
+  readonly course?: Pick<AuthorCourse, 'content' | 'builtInContent' | 'read' | 'scenarios'> | undefined;
   readonly scenario?: PageScenario | undefined;
   /** Schedules `callback` to run after a short delay. */
   schedule(callback: () => void): void;

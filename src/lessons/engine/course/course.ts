@@ -14,7 +14,7 @@ import { Review } from '../review/review.ts';
 import { ScenarioAttempts } from '../scenarios/scenario-attempts.ts';
 import { cachedByLanguage } from './by-language.ts';
 import { isOwnLesson, type CourseOptions } from './course-options.ts';
-import { coursePaths, hasBuiltIn, hasOwnFile, ownLesson, ownLessonHead, readableHeads } from './own-content.ts';
+import { coursePaths, hasBuiltIn, hasOwnWork, ownLesson, ownLessonHead, readableHeads } from './own-content.ts';
 import { lessonAfter } from './next-lesson.ts';
 import { isSameAttempt, Standby, type Attempt, type StartedLesson } from './standby.ts';
 import { Attempts } from '../attempts/attempts.ts';
@@ -72,7 +72,7 @@ export class Course implements Lessons {
     const { device, realWallMs } = options;
     const onChange = (): void => this.#changed();
     const progress = (this.progress = new ProgressStore(options.storeOf, (wasReset) => this.#onProgress(wasReset)));
-    const attempts = (this.attempts = new Attempts({ device, realWallMs, onChange }, progress, (id) => hasOwnFile(options, id)));
+    const attempts = (this.attempts = new Attempts({ device, realWallMs, onChange }, progress, (work) => hasOwnWork(options, work)));
     this.#openings = new LessonAttempts({
       kubernetesVersion: options.kubernetesVersion,
       attempts,

@@ -1,5 +1,6 @@
 /** Reads an author's lessons and tasks. Each uses its path or URL as its ID, so two files never share progress. */
 import { ignoreFailure } from '#stdlib';
+import type { AuthorsWork } from '../attempts/attempts.ts';
 import { readFigure } from '../file/figure.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson, readLessonHead } from '../file/read-lesson.ts';
@@ -55,5 +56,7 @@ export async function readableHeads<Head>(source: Source, kind: 'lesson' | 'task
 
 export const hasBuiltIn = ({ course }: Source): boolean => course?.builtInContent ?? true;
 
-export const hasOwnFile = async ({ ownText }: Source, id: string): Promise<boolean> =>
-  Boolean(await ignoreFailure(ownText?.(id), 'a file that is gone fails to load'));
+export async function hasOwnWork({ ownText, course }: Source, work: AuthorsWork): Promise<boolean> {
+  if ('file' in work) return Boolean(await ignoreFailure(ownText?.(work.file), 'a file that is gone fails to load'));
+  return !course?.scenarios || Object.values(course.scenarios).some(({ id }) => id === work.scenario);
+}
