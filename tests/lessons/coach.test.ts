@@ -181,7 +181,10 @@ test('cleaning up is no mistake, and a second try that meets the first one gets 
 test('it continues from the state that earlier releases stored, and speaks while a budget blocks a drain', async () => {
   const { lab, device, settle, session, typed, after } = await open(2);
   const { namespace: _namespace, path, ...mark } = session().coach.mark();
-  session().coach.restore({ ...mark, path: { ...path, deletable: undefined }, ran: new Set(['kubectl get configmap settings']) });
+  session().coach.restore(
+    { ...mark, path: { ...path, deletable: undefined }, ran: new Set(['kubectl get configmap settings']) },
+    path.step,
+  );
   await settle(lab.lessons.guess('a'));
   device.nowMs = 30_000;
   expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { line: 'kubectl scale deployment hello --replicas=2' } });

@@ -46,6 +46,7 @@ export class FakeDevice {
     const device: Device = {
       keepsAttempts: true,
       values: this.#valuesIn(this.values),
+      lateLog: this.storeOf('late-log'),
       runningExam: this.storeOf('running'),
       oldExam: { record: this.storeOf('old'), clusters: this.#valuesIn(this.oldClusters), needsQuestion },
       recover: async (files) =>

@@ -5,11 +5,11 @@
  */
 // @covers src/lessons
 import { describe, expect, test } from 'vitest';
-import { lessonHeads, lessonOf, lineText, marksOf, type Command, type Lesson, type Step } from '#lessons';
+import { lessonHeads, lessonOf, lineText, marksOf, type Command, type Lesson } from '#lessons';
 import { outlineOf } from '../../src/lessons/engine/file/targets.ts';
 import { isSampled } from '../sample.ts';
 import { masked } from './masked.ts';
-import { LessonTab, LIMIT_MS, StepPage, tasksOf, type Run, type Task, type Typing } from './step-page.ts';
+import { anyAnswerTo, LessonTab, LIMIT_MS, StepPage, tasksOf, type Run, type Task, type Typing } from './step-page.ts';
 
 /** How much longer than in the ordinary play a learner waits for anything. */
 const PATIENCE_MS = 20_000;
@@ -58,19 +58,11 @@ interface Setback {
 
 const isCommand = (task: Task): task is Command => task !== 'button';
 
-function anyAnswerTo(guess: NonNullable<Step['guess']>): string | string[] {
-  if (guess.kind === 'order') return [...guess.truth];
-  if (guess.kind === 'rows') return guess.rows.map(() => guess.choices[0]!.id);
-  return guess.kind === 'one' ? guess.choices[0]!.id : '1';
-}
-
 /** One learner's way through a lesson. */
 class Learner {
   /** What went wrong, other than a step that doesn't pass. */
   readonly problems: string[] = [];
   page!: StepPage;
-  /** The commands that had done their work before a reload. The page has forgotten that, and repeating one may fail. */
-  #doneEarlier: readonly Task[] = [];
   #readyAfterMs = 0;
 
   /** The ordinary play fills `ordinary`, and the others are compared with it. */
@@ -82,7 +74,6 @@ class Learner {
 
   #show(at: number): void {
     this.page = new StepPage(this.tab, at, (run) => this.#judge(run));
-    this.#doneEarlier = [];
   }
 
   #keyOf(command: Command): string {
@@ -140,10 +131,6 @@ class Learner {
     const { page } = this;
     await this.tab.reload();
     this.#show(page.at);
-    this.#doneEarlier = this.page.tasks.filter((_, at) => {
-      const task = page.tasks[at]!;
-      return isCommand(task) && page.counts(task);
-    });
   }
 
   /** Opens a step, answers a question that hides its commands, and does what its text asks for in the dashboard. */
@@ -161,9 +148,8 @@ class Learner {
   /** Clicks what the page still offers, and once more after a pause. Returns the commands that it offers even then. */
   async #clickOffered(): Promise<Command[]> {
     const { page } = this;
-    await this.click(page.tasksLeft.filter((task) => !page.isPassed || !this.#doneEarlier.includes(task)));
-    const offered = (): Command[] =>
-      page.tasksLeft.filter(isCommand).filter((command) => !page.counts(command) && !this.#doneEarlier.includes(command));
+    await this.click(page.tasksLeft);
+    const offered = (): Command[] => page.tasksLeft.filter(isCommand).filter((command) => !page.counts(command));
     if (offered().length > 0) await page.wait(RETRY_MS);
     await this.click(offered());
     return offered();

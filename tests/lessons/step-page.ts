@@ -4,6 +4,7 @@
  */
 import {
   commandsIn,
+  commandsOfStep,
   findMark,
   hasFailed,
   isTooEarly,
@@ -12,6 +13,7 @@ import {
   remainingTasks,
   standingOf,
   type Command,
+  type CommandRun,
   type Lesson,
   type LessonSession,
   type Step,
@@ -36,8 +38,6 @@ export interface Run {
   readonly line: string;
   readonly output: string;
   readonly durationMs: number;
-  /** Whether the page doesn't offer the command again. */
-  readonly counts: boolean;
   /** The words beside which each of the command's captions is shown. There are none for a caption that isn't shown. */
   readonly captions: readonly (readonly string[])[];
 }
@@ -49,6 +49,8 @@ export interface Typing {
   readonly sabotage?: (line: string) => string;
   /** What the learner does while a watch is open. */
   readonly meanwhile?: () => Promise<void>;
+  /** What the learner types instead of the command's line. */
+  readonly instead?: string;
 }
 
 type Device = Parameters<typeof visit>[0];
@@ -57,28 +59,58 @@ type Device = Parameters<typeof visit>[0];
 export class LessonTab {
   private constructor(
     public visit: Visit,
-    private readonly device: Device,
+    readonly device: Device,
+    /** The attempt's real timers, which fire only in `fireTimers`. */
+    private readonly timers: Set<{ readonly dueMs: number; callback(): void }>,
   ) {}
 
   static async open({ id }: Lesson, keepsAttempts: boolean): Promise<LessonTab> {
-    const device = { storage: new FakeDevice(), keepsAttempts };
+    const timers: LessonTab['timers'] = new Set();
+    const device: Device = {
+      storage: new FakeDevice(),
+      keepsAttempts,
+      nowMs: 1_000,
+      after(ms, callback) {
+        const timer = { dueMs: device.nowMs! + ms, callback };
+        timers.add(timer);
+        return () => void timers.delete(timer);
+      },
+    };
     const opened = await visit(device, undefined, false);
     await opened.settle(opened.lab.lessons.open(id));
-    return new LessonTab(opened, device);
+    return new LessonTab(opened, device, timers);
   }
 
   get session(): LessonSession {
     return this.visit.course().present!.session;
   }
 
-  async reload(): Promise<void> {
-    const { id } = this.session.lesson;
-    await this.visit.settle(this.visit.course().save());
-    this.visit.lab.close();
-    this.visit = await visit(this.device, undefined, false);
-    await this.visit.lab.lessons.list();
-    await this.visit.settle(this.visit.course().resume(id));
+  /** Lets real time pass, in which the attempt saves itself and the learner is idle. */
+  fireTimers(ms: number): void {
+    const nowMs = (this.device.nowMs! += ms);
+    for (const timer of [...this.timers]) if (timer.dueMs <= nowMs && this.timers.delete(timer)) timer.callback();
   }
+
+  /** With `isAtOnce`, it finds only what has been stored so far. */
+  async reload({ isAtOnce = false } = {}): Promise<void> {
+    if (!isAtOnce) await this.visit.settle(this.visit.course().save());
+    this.visit.lab.close();
+    this.visit = (await this.openAgain()).visit;
+  }
+
+  /** Opens the lesson in another tab. */
+  async openAgain(): Promise<LessonTab> {
+    const opened = await visit(this.device, undefined, false);
+    await opened.lab.lessons.list();
+    await opened.settle(opened.course().resume(this.session.lesson.id));
+    return new LessonTab(opened, this.device, this.timers);
+  }
+}
+
+export function anyAnswerTo(guess: NonNullable<Step['guess']>): string | string[] {
+  if (guess.kind === 'order') return [...guess.truth];
+  if (guess.kind === 'rows') return guess.rows.map(() => guess.choices[0]!.id);
+  return guess.kind === 'one' ? guess.choices[0]!.id : '1';
 }
 
 export function tasksOf({ introduction, steps }: Lesson, at: number): Task[] {
@@ -90,8 +122,6 @@ export function tasksOf({ introduction, steps }: Lesson, at: number): Task[] {
 export class StepPage {
   readonly step: Step;
   readonly tasks: readonly Task[];
-  readonly #latest = new Map<Command, Run>();
-  #hasPressed = false;
 
   constructor(
     readonly tab: LessonTab,
@@ -101,7 +131,8 @@ export class StepPage {
     this.step = tab.session.lesson.steps[at]!;
     this.tasks = tasksOf(tab.session.lesson, at);
     tab.visit.course().attempts.current?.setView({ step: at });
-    tab.session.enterStep();
+    if (this.isPassed) tab.session.coach.hold(at);
+    else tab.session.enterStep();
   }
 
   get isPassed(): boolean {
@@ -113,20 +144,32 @@ export class StepPage {
     return this.step.act !== undefined && !this.isPassed && !this.tab.session.state.hasActed;
   }
 
-  latestRunOf(command: Command): Run | undefined {
-    return this.#latest.get(command);
+  #indexOf(command: Command): number {
+    return commandsOfStep(this.tab.session.lesson, this.at).indexOf(command);
   }
 
+  latestRunOf(command: Command): CommandRun | undefined {
+    return this.tab.session.runs.find(({ step, index }) => step === this.at && index === this.#indexOf(command));
+  }
+
+  #flawOf(command: Command): 'early' | 'failed' | undefined {
+    const run = this.latestRunOf(command);
+    if (run?.mistiming === 'early') return 'early';
+    return hasFailed(command, run?.exitCode) ? 'failed' : undefined;
+  }
+
+  /** Whether the page doesn't offer the command again. */
   counts(command: Command): boolean {
-    return this.#latest.get(command)?.counts === true;
+    const [run, flaw] = [this.latestRunOf(command), this.#flawOf(command)];
+    return run !== undefined && !(flaw && needsRepeat(flaw, run.earlier));
   }
 
   /** What the page still offers. */
   get tasksLeft(): Task[] {
-    const isButtonDone = this.isPassed ? this.#hasPressed : this.tab.session.state.hasActed;
+    const isButtonDone = this.isPassed ? this.tab.session.state.clickedStep === this.at : this.tab.session.state.hasActed;
     return remainingTasks(this.tasks, {
       isDone: (task) => (task === 'button' ? isButtonDone : this.counts(task)),
-      needsRepeat: (task) => task !== 'button' && this.#latest.has(task) && !this.counts(task),
+      needsRepeat: (task) => task !== 'button' && this.latestRunOf(task) !== undefined && !this.counts(task),
       firstOpen: isButtonDone ? this.tasks.indexOf('button') + 1 : 0,
     });
   }
@@ -142,14 +185,13 @@ export class StepPage {
 
   async pressButton(): Promise<void> {
     if (!this.awaitsButton) return;
-    this.#hasPressed = true;
-    await this.tab.visit.settle(this.tab.session.act());
+    await this.tab.visit.settle(this.tab.session.act({ isClick: true }));
   }
 
   /** Waits as the Run button does. Returns whether the command may start. */
   async untilReady(command: Command, limitMs: number): Promise<boolean> {
     const { session, visit } = this.tab;
-    const endOfWaitMs = visit.lab.time.now + (this.#latest.has(command) ? 0 : READY_AFTER_PASS_MS);
+    const endOfWaitMs = visit.lab.time.now + (this.latestRunOf(command) ? 0 : READY_AFTER_PASS_MS);
     const hasWaited = (): boolean => this.isPassed && visit.lab.time.now >= endOfWaitMs;
     return this.wait(limitMs, () => session.textOf(command.text, this.at) !== undefined && (session.isReady(command) || hasWaited()));
   }
@@ -159,23 +201,27 @@ export class StepPage {
   }
 
   /** Types a command at once. A command with a value that isn't known yet can't be typed. */
-  async type(command: Command, { patienceMs = LIMIT_MS, sabotage, meanwhile }: Typing = {}): Promise<void> {
+  async type(command: Command, { patienceMs = LIMIT_MS, sabotage, meanwhile, instead }: Typing = {}): Promise<void> {
     const { session, visit } = this.tab;
-    const line = session.textOf(command.text, this.at);
+    const line = instead ?? session.textOf(command.text, this.at);
     if (line === undefined) return;
-    const earlier = standingOf(this.#latest.has(command), this.counts(command));
+    const attempt = visit.course().attempts.current!;
+    const earlier = standingOf(this.latestRunOf(command) !== undefined, this.counts(command));
     const startMs = visit.lab.time.now;
     const aborter = new AbortController();
     let isEarly = this.#isEarly(command);
     let isRunning = true;
     let output = '';
+    attempt.noteCommand();
     session.coach.noteStart();
     const running = visit.lab
-      .run(sabotage?.(line) ?? line, { session: 'learner', signal: aborter.signal, onOutput: ({ text }) => (output += text) })
+      .run(sabotage?.(line) ?? line, { signal: aborter.signal, onOutput: ({ text }) => (output += text) })
       .finally(() => (isRunning = false));
     // A command that started too early counts if it's still running when its time has come.
     const hasEnded = (): boolean => {
       if (isRunning && isEarly) isEarly = this.#isEarly(command);
+      // Output that waits for a save may wait for a timer too.
+      if (isRunning && attempt.status === 'kept' && attempt.isUnsaved) this.tab.fireTimers(TICK_MS);
       return !isRunning;
     };
     if (command.output?.runsUntilStopped) {
@@ -187,20 +233,20 @@ export class StepPage {
     await this.wait(LIMIT_MS, () => !isRunning);
     const { exitCode } = await running;
     const durationMs = visit.lab.time.now - startMs;
+    const run = { step: this.at, index: this.#indexOf(command), line, output, exitCode, hasLoggedIn: false, earlier, atMs: startMs };
+    attempt.noteCommand();
+    if (instead === undefined) session.noteRun({ ...run, mistiming: isEarly ? 'early' : undefined });
     session.noteCommand({ line, exitCode, output });
-    const isFlawed = isEarly || hasFailed(command, exitCode);
-    const captions = isFlawed ? [] : await this.#findCaptions(command, output);
-    const counts = !isFlawed || !needsRepeat(isEarly ? 'early' : 'failed', earlier);
-    const run = { command, line, output, durationMs, counts, captions };
-    this.#latest.set(command, run);
-    this.onRun(run);
+    const hasValues = marksOf(command.output).some(({ text }) => text.some((part) => typeof part !== 'string'));
+    if (hasValues && !this.#flawOf(command)) await this.wait(MARK_VALUES_MS);
+    this.onRun({ command, line, output, durationMs, captions: this.captionsOf(command) });
   }
 
-  async #findCaptions(command: Command, output: string): Promise<string[][]> {
-    const marks = marksOf(command.output);
-    if (marks.some(({ text }) => text.some((part) => typeof part !== 'string'))) await this.wait(MARK_VALUES_MS);
-    const lines = output.split(/\r?\n/);
-    return marks.map((mark) =>
+  captionsOf(command: Command): string[][] {
+    const run = this.latestRunOf(command);
+    if (!run || this.#flawOf(command)) return [];
+    const lines = run.output.split(/\r?\n/);
+    return marksOf(command.output).map((mark) =>
       findMark(mark, lines, (text) => this.tab.session.textOf(text, this.at)).map(({ line, start, end }) => lines[line]!.slice(start, end)),
     );
   }

@@ -1,4 +1,5 @@
 /** Decides whether a run of a step's command is the one that its captions describe. If it isn't, the page offers the command again. */
+import type { Standing } from './command-log.ts';
 import { commandsIn } from './file/commands.ts';
 import type { Command, Step } from './file/lesson.ts';
 import type { LessonSession } from './session.ts';
@@ -14,9 +15,6 @@ export function hasFailed({ output }: Command, exitCode: number | undefined): bo
   if (exitCode === undefined || output?.runsUntilStopped) return false;
   return output?.fails ? exitCode === INTERRUPTED : exitCode !== 0;
 }
-
-/** How the previous run of a command went. */
-export type Standing = 'none' | 'flawed' | 'counted';
 
 export function standingOf(hasRun: boolean, counts: boolean): Standing {
   if (!hasRun) return 'none';

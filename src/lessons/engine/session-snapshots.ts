@@ -1,6 +1,7 @@
 /** Saves the session's state (a "mark") with every snapshot of its cluster, so that restoring a snapshot also restores the session. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { CoachMark } from './coach/coach.ts';
+import type { CommandLog } from './command-log.ts';
 import type { Step } from './file/lesson.ts';
 import type { ObserverMark } from './observer.ts';
 import type { PassedStep, YourTurnResult } from './session-state.ts';
@@ -21,6 +22,10 @@ export interface SessionMark {
   readonly refused: readonly number[];
   readonly observed: ObserverMark;
   readonly coach: CoachMark;
+  /** It's missing in state saved by earlier releases. `LessonSession` completes it in the mark of a step's start. */
+  log?: CommandLog;
+  /** The step whose button the learner has clicked last. */
+  readonly clickedStep?: number | undefined;
   /** The state of the final "Your turn" exercise, or undefined until it has opened. */
   readonly yourTurn: 'open' | YourTurnResult | undefined;
 }

@@ -38,6 +38,8 @@ export interface SessionState {
   readonly answer?: Answer;
   readonly isActing: boolean;
   readonly hasActed: boolean;
+  /** The step whose button the learner has clicked last. Unlike `hasActed`, it stays when that step passes. */
+  readonly clickedStep?: number;
   /** The lab's wall clock time when the current fast-forward began, if one is running. */
   readonly forwardSinceMs?: number;
   readonly checks: readonly CheckState[];
@@ -71,6 +73,8 @@ export interface SessionOptions {
   readonly isOneWay?: boolean;
   /** Called after each state change. `check` is the ID of a check that has just passed. */
   readonly onChange: (check?: string) => void;
+  /** Called when a line that may have changed the cluster has ended and is in the command log. */
+  readonly onChangingLine?: () => void;
   /** Runs `callback` after a short delay, so that many changes cause only one evaluation. */
   schedule(callback: () => void): void;
   /** The clock for the coach's idle detection. The default is the lab's. */

@@ -6,6 +6,7 @@ import type { DrillAction, DrillTrial } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
+import { runsIn, withRun, type CommandLog, type CommandRun, type LoggedRun } from './command-log.ts';
 import { type Check, type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
 import { Observer } from './observer.ts';
 import type { Answer } from './outcomes.ts';
@@ -72,6 +73,10 @@ export class LessonSession {
   /** The index of the step that the learner asked the lab to solve. */
   #skippedAt = -1;
   #isScheduled = false;
+  #runs: readonly LoggedRun[] = [];
+  #clickedStep: number | undefined;
+  /** The state that was saved with the snapshot from the start of the open step. */
+  #startMark: SessionMark | undefined;
 
   constructor(options: SessionOptions) {
     this.#options = options;
@@ -153,11 +158,29 @@ export class LessonSession {
     this.#scheduleEvaluation();
   }
 
+  /** The latest run of each of the lesson's commands. */
+  get runs(): readonly CommandRun[] {
+    return this.#runs;
+  }
+
+  get log(): CommandLog {
+    return { runs: this.#runs, coach: this.coach.log() };
+  }
+
+  /** Called when one of the lesson's commands ends, before `noteCommand` is called for its line. */
+  noteRun(run: CommandRun): void {
+    this.#runs = withRun(this.#runs, run, this.lesson);
+  }
+
   /** Called when a command ends in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
+    const { hasCommandOutlastedStep } = this.coach;
     if (callsOf(command.line).some(isAttempt))
       this.#run.noteAttempt(this.life.isStepOpen && !this.life.isRestoring ? this.#observer.seconds : 0);
     this.coach.noteCommand(command, this.#run.answer !== undefined);
+    // A step often passes before its last command has ended. The next step's snapshot has that command's changes all the same.
+    if (hasCommandOutlastedStep && this.#startMark) this.#startMark.log = this.log;
+    if (!lineOnlyReads(command.line)) this.#options.onChangingLine?.();
   }
 
   get state(): SessionState {
@@ -170,6 +193,7 @@ export class LessonSession {
       ...(this.#run.answer !== undefined && { answer: this.#run.answer }),
       isActing: snapshot.hasTag('acting'),
       hasActed: snapshot.hasTag('acted'),
+      ...(this.#clickedStep !== undefined && { clickedStep: this.#clickedStep }),
       ...(this.#player.forwardSinceMs !== undefined && { forwardSinceMs: this.#player.forwardSinceMs }),
       checks: this.#run.checks.map((run) => run.state),
       restores: this.#restores,
@@ -327,7 +351,7 @@ export class LessonSession {
     this.life.send('STEP_OPENED');
     this.#followVisitors();
     this.coach.begin(this.#passed.length, this.#step, isFresh);
-    if (this.#step && !this.#options.isOneWay) this.#snapshots.takeBeforeStep(this.#mark());
+    if (this.#step && !this.#options.isOneWay) this.#snapshots.takeBeforeStep((this.#startMark = this.#mark()));
     this.#scheduleEvaluation();
   }
 
@@ -350,6 +374,8 @@ export class LessonSession {
       refused: [...this.refused],
       observed: this.#observer.mark(),
       coach: this.coach.mark(),
+      log: this.log,
+      clickedStep: this.#clickedStep,
       yourTurn,
     };
   }
@@ -380,7 +406,8 @@ export class LessonSession {
     this.#addHelp(mark);
     this.life.goBack(mark, this.lesson.steps.length);
     this.#run = new StepRun(mark.yourTurn ? this.lesson.yourTurn : this.#step, this.#options.lab, mark.run);
-    this.coach.restore(mark.coach);
+    [this.#runs, this.#clickedStep, this.#startMark] = [runsIn(this.lesson, mark.log?.runs ?? []), mark.clickedStep, undefined];
+    this.coach.restore(mark.coach, mark.passed.length, mark.log?.coach);
     this.#observer.beginRestore(mark.observed, wallMs);
     this.#waits.abandon();
     this.#options.onChange();
@@ -500,8 +527,8 @@ export class LessonSession {
     await this.#waits.until(() => this.life.isStepOpen);
   }
 
-  /** Presses the step's button. */
-  async act(): Promise<void> {
+  /** Presses the step's button. `isClick` means that the learner has done so on the page. */
+  async act({ isClick = false } = {}): Promise<void> {
     const act = this.#step?.act;
     if (!act) throw new Error('this step has no button');
     if (!this.life.now.can({ type: 'PRESS' })) return;
@@ -510,6 +537,7 @@ export class LessonSession {
     // Detect whether the step has passed while the actions ran. The button's state then belongs to the next step, and must be left alone.
     const isSameStep = (): boolean => mark.passed.length === this.#passed.length && restores === this.#restores;
     this.life.send('PRESS');
+    if (isClick) this.#clickedStep = mark.passed.length;
     this.#options.onChange();
     try {
       if (!this.life.isBeginning && !this.#options.isOneWay) this.#snapshots.takeBeforeButton(mark);
@@ -553,7 +581,7 @@ export class LessonSession {
 
   #retakeSnapshot(): void {
     this.#run.isAttempted = false;
-    if (this.#step && this.life.isStepOpen) this.#snapshots.retakeBeforeStep(this.#mark());
+    if (this.#step && this.life.isStepOpen) this.#snapshots.retakeBeforeStep((this.#startMark = this.#mark()));
   }
 
   /** Replaces the cluster in the middle of a step. Checks ignore the new cluster's boot. */

@@ -29,6 +29,7 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
     // from the host page.
     mayReplace: parent === window && !page.isReturning ? mayFollowLink : undefined,
     values: attemptsIn(scoped('tabernetes-attempts')),
+    lateLog: localText(scoped('tabernetes-late-log')),
     runningExam: localText(scoped(EXAM)),
     oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },
     claim: (key) => claim(scoped(key)),

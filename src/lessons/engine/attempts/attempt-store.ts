@@ -7,6 +7,7 @@ import { decodeSnapshot, encodeSnapshot, homeFilesIn, type ClusterSnapshot, type
 import { errorMessage } from '#stdlib';
 import { isRecord, problemOf } from '../progress/records.ts';
 import type { Device } from './device.ts';
+import { dropLateLog } from './late-log.ts';
 
 const FORMAT = 1;
 /** The most attempts to keep in storage. The tasks of a running exam don't count, nor does an untouched attempt beside as many touched ones. */
@@ -15,6 +16,10 @@ export const ATTEMPTS_MAX = 10;
 /** The UI state that is saved with an attempt. */
 export interface AttemptView {
   readonly step?: number;
+  /** The furthest step that has been on screen. */
+  readonly furthestStep?: number;
+  /** The step on screen if its result is shown, and otherwise -1. */
+  readonly revealedStep?: number;
   readonly hasSkippedYourTurn?: boolean;
   /** The paths of the editor's open tabs. */
   readonly tabs?: readonly string[];
@@ -177,6 +182,7 @@ export class AttemptStore {
       [`body/${key}`]: { head, state, picture, snapshot: encodeSnapshot(snapshot) },
     });
     this.#basedOn.set(key, head.atMs);
+    dropLateLog(this.device.lateLog, key, head.atMs);
     if (isTouched(head) && !(stored && isTouched(stored))) await this.#makeRoom(key, true);
   }
 
@@ -185,6 +191,7 @@ export class AttemptStore {
     if (attempt) await this.recover(attempt.head, homeFilesIn(attempt.snapshot));
     this.#unstored.delete(key);
     await this.device.values.write({ [`head/${key}`]: undefined, [`body/${key}`]: undefined });
+    dropLateLog(this.device.lateLog, key);
   }
 
   /**

@@ -1,6 +1,8 @@
 /** Opens, saves and resumes the learner's attempts at lessons, tasks, exam tasks and scenarios. One attempt is open at a time. */
 import { errorMessage } from '#stdlib';
-import { AttemptStore, type StoredAttempt } from './attempt-store.ts';
+import type { CommandLog } from '../command-log.ts';
+import { AttemptStore, type AttemptHead, type StoredAttempt } from './attempt-store.ts';
+import { lateLogOf } from './late-log.ts';
 import { OpenAttempt, type AttemptHost, type AttemptSubject } from './open-attempt.ts';
 
 const RETRY_AFTER_MS = 10_000;
@@ -54,6 +56,11 @@ export class Attempts {
     const stored = read.status === 'fulfilled' ? read.value : undefined;
     if (stored?.head.resets !== this.progress.resets) return undefined;
     return { ...(stored as StoredAttempt<State>), snapshot: { ...stored.snapshot, isContinued: true } };
+  }
+
+  /** Returns the command log that completes a stored attempt, if its last command ended after that save. */
+  lateLogOf(head: AttemptHead): CommandLog | undefined {
+    return lateLogOf(this.host.device.lateLog, head);
   }
 
   keyOf(kind: 'lesson' | 'task', id: string): string {

@@ -27,6 +27,8 @@ export interface Device {
   /** Asks whether a link to another step or seed may replace the learner's work. Without this function, the answer is always yes. */
   readonly mayReplace?: ((title: string) => Promise<boolean>) | undefined;
   readonly values: ValueStore;
+  /** Stores a lesson's command log between the end of a command and the next save. Its writes are synchronous. */
+  readonly lateLog: TextStore;
   /** Stores the running exam's record. Its writes are synchronous, so a reload can't interrupt one. */
   readonly runningExam: TextStore;
   /**

@@ -1,9 +1,11 @@
 /** Saves the open attempt after each change, and before a command's result is printed, as long as this tab holds the attempt's lock. */
 import { internalsOf, type HomeFile, type Lab } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
+import type { CommandLog } from '../command-log.ts';
 import { problemOf, timeAfter } from '../progress/records.ts';
 import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView, type StoredAttempt } from './attempt-store.ts';
 import type { Claim, Device } from './device.ts';
+import { writeLateLog } from './late-log.ts';
 
 /** The delay before the first save, so that it doesn't compete with a cluster that has just started or been restored. */
 const FIRST_SAVE_AFTER_MS = 1_000;
@@ -87,6 +89,10 @@ export class OpenAttempt {
   #summary = '';
   /** Whether a command has started or ended since the latest snapshot. */
   #hasNewCommand = false;
+  /** Whether the cluster has changed since `completeSave` was last called. */
+  #hasNewWork = false;
+  /** The time of the stored save that has all changes that the latest output reports. It's undefined if that output couldn't wait for one. */
+  #outputSaveMs: number | undefined;
   #savedView = '';
   #savesForOutput = 0;
   /** Whether a save has taken too long for output to wait for it. */
@@ -180,6 +186,7 @@ export class OpenAttempt {
   noteWork(): void {
     const hadWork = this.head.hasWork;
     this.head = { ...this.head, hasWork: true };
+    this.#hasNewWork = true;
     this.#noteChange();
     this.#expectSave();
     if (!hadWork) this.host.onChange();
@@ -227,12 +234,25 @@ export class OpenAttempt {
     this.#idleSaves = 0;
   }
 
+  /**
+   * Adds the end of a command to the save that its output has waited for. A command that has changed nothing waits for the next save, like
+   * its effects on its shell and on the checks.
+   */
+  completeSave(log: CommandLog): void {
+    const [fromMs, hasNewWork] = [this.#outputSaveMs, this.#hasNewWork];
+    this.#hasNewWork = false;
+    if (!hasNewWork || fromMs === undefined || this.status !== 'kept') return;
+    const { key, atMs } = this.head;
+    if (!writeLateLog(this.host.device.lateLog, { key, fromMs, untilMs: atMs, log })) this.#noteChange();
+  }
+
   /** Resolves when output may be printed. If saving fails, the page says so, and output doesn't wait. */
   #untilStored(): Promise<boolean> | undefined {
     if (this.#phase !== 'working' || this.status !== 'kept' || this.#isSaveOverdue) return undefined;
     return new Promise((resolve) => {
       const cancel = this.host.device.after(OUTPUT_WAIT_MS, () => {
         this.#isSaveOverdue = true;
+        this.#outputSaveMs = undefined;
         resolve(false);
       });
       void ignoreFailure(this.#storeChanges(), 'only a lesson that has closed rejects').then((wasUnsaved = false) => {
@@ -260,7 +280,9 @@ export class OpenAttempt {
       this.#cancelTimer?.();
       await this.save();
     }
+    const saveMs = this.#savedChanges < changes ? undefined : this.head.atMs;
     if (host.store.isUnsaved) await host.store.settled;
+    this.#outputSaveMs = host.store.problem ? undefined : saveMs;
     return wasUnsaved;
   }
 

@@ -17,13 +17,14 @@ import type { Advice, Departure, Effect, FinishedCommand } from './advice.ts';
 import { conductAfter, followsText, NO_CONDUCT } from './conduct.ts';
 import { EarlyLines } from './early-lines.ts';
 import { linesOf } from './footprint.ts';
+import type { CoachLog } from './logged-lines.ts';
 import { TAKES_DOWN } from './machines.ts';
 import { rejectionOf, type Rejection } from './manifests.ts';
 import { Mistakes } from './mistakes.ts';
 import { changesAt } from './next-command.ts';
 import { Path, type PathMark } from './path.ts';
 import { PendingChanges } from './pending-changes.ts';
-import { planOf, type GivenCall } from './plan.ts';
+import { earlierPlanOf, planOf, type GivenCall } from './plan.ts';
 import type { Situation, StepRecord } from './record.ts';
 import { adviceOn } from './rule-list.ts';
 import { isMisspelling } from './similarity/differences.ts';
@@ -35,13 +36,27 @@ import { TypedLines } from './typed-lines.ts';
 /** The coach's state, which is saved and restored with a snapshot. Its fields are part of the stored format. */
 export interface CoachMark extends HealthMark {
   readonly path: PathMark;
+  /** The commands that have run in the open step. This and `namespace` count only if the state has no command log. */
   readonly ran: ReadonlySet<string>;
   /** The namespace of the learner's kubectl context. It's missing in state saved by earlier releases. */
   readonly namespace?: string;
 }
 
+/** Returns the log for state that an earlier release has saved. That lacks the commands of passed steps, and maybe the open step's last. */
+const logIn = ({ path: { step }, ran, namespace = 'default' }: CoachMark): CoachLog => ({
+  lines: [],
+  ran: [[step, [...ran]]],
+  firstStep: step + 1,
+  namespace,
+  restart: undefined,
+  conduct: NO_CONDUCT,
+  held: undefined,
+});
+
 export class Coach {
   advice: Advice | undefined;
+  /** How often the learner has dismissed advice. */
+  dismissals = 0;
   readonly #lab: Lab;
   readonly #lesson: Lesson;
   readonly #realNowMs: () => number;
@@ -53,8 +68,7 @@ export class Coach {
   readonly #mistakes: Mistakes;
   readonly #health: StepHealth;
   readonly #pending: PendingChanges;
-  /** The step that has passed but is still on screen, and whether the learner has run a command since. Otherwise undefined. */
-  #held: { readonly step: number; readonly hasRun: boolean } | undefined;
+  #held: CoachLog['held'];
   /** The index of the open step, or the number of steps once all have passed. */
   #index = -1;
   /**
@@ -180,15 +194,33 @@ export class Coach {
     return { ...this.#health.mark, beganOffPath, path, ran: new Set(this.#typed.ranIn(path.step)), namespace: this.#typed.namespace };
   }
 
-  restore({ path, ran, namespace = 'default', ...health }: CoachMark): void {
-    const isResumed = this.#index < 0;
-    this.#index = path.step;
+  log(): CoachLog {
+    return { ...this.#typed.log(this.#early.lines), conduct: this.#conduct, held: this.#held };
+  }
+
+  /** Goes back to a saved state, in which the step with this `index` was open. */
+  restore(mark: CoachMark, index: number, log = logIn(mark)): void {
+    const { path, isDisturbed, beganOffPath, improvised } = mark;
+    // Only a page that has just opened the lesson can't have said yet which step it shows.
+    if (this.#index < 0 && log.held && log.held.step < index) this.#held = log.held;
+    this.#index = index;
     this.#started = undefined;
-    this.#typed.restore(path.step, ran, namespace, isResumed);
-    this.#early.forget();
     this.#path.restore(path);
-    this.#health.mark = health;
+    this.#health.mark = { isDisturbed, beganOffPath, improvised };
     this.#forget();
+    this.#conduct = log.conduct;
+    this.#early.forget();
+    // An author may have removed a step since.
+    const logged = log.lines.filter(({ step }) => stepAt(this.#lesson, step));
+    const lines = this.#typed.restore({ ...log, lines: logged }, (line) => earlierPlanOf(this.#lesson, line.step, line));
+    for (const [at, { step, early }] of logged.entries())
+      if (early) this.#early.restore(lines[at]!, stepAt(this.#lesson, step)!, early.readyMs);
+    if (this.#held) this.#showTypedAdvice();
+  }
+
+  /** Whether the running command began in an earlier step than the open one. */
+  get hasCommandOutlastedStep(): boolean {
+    return this.#started !== undefined && this.#started.open < this.#index;
   }
 
   /** Whether restoring the snapshot that was saved with `mark` is enough to reset its step. */
@@ -305,6 +337,7 @@ export class Coach {
     if (isTyped || advice?.kind === 'early') this.#typed.forget();
     else if (advice) this.#dismissed.push(advice);
     this.advice = undefined;
+    this.dismissals++;
     this.#onChange();
   }
 

@@ -1,7 +1,7 @@
 /** Collects a step's commands into a `Plan`, grouped by whether the coach may show them to the learner. */
 import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { commandsIn } from '../file/commands.ts';
-import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
+import { stepAt, type Lesson, type Step, type Template } from '../file/lesson.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
 import { commandsOf, linesOf, namedByChecks, solutionPlaysOf, type TextOf } from './footprint.ts';
 
@@ -29,6 +29,9 @@ export interface Plan {
   readonly accounts: readonly string[];
   /** The names and numbers that the learner can read in the step. */
   readonly named: ReadonlySet<string>;
+  /** What the plan was made from: whether the step's question had an answer, and the values of its expressions, by their text. */
+  readonly isAnswered: boolean;
+  readonly values: Readonly<Record<string, string | undefined>>;
 }
 
 function givenCalls(blocks: Step['text'], { act, before }: Step, textOf: TextOf): GivenCall[] {
@@ -65,7 +68,18 @@ function valuesIn(texts: readonly string[]): Set<string> {
   return new Set(parts.flat());
 }
 
-export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered: boolean): Plan {
+function filledIn(template: Template, valueOf: (part: Exclude<Template[number], string>) => string | undefined): string | undefined {
+  const parts = template.map((part) => (typeof part === 'string' ? part : valueOf(part)));
+  return parts.includes(undefined) ? undefined : parts.join('');
+}
+
+/** Makes a plan again with the values that it had, which the cluster may no longer have. */
+export const earlierPlanOf = (lesson: Lesson, index: number, { isAnswered, values }: Pick<Plan, 'isAnswered' | 'values'>): Plan =>
+  planOf(lesson, index, (template) => filledIn(template, ({ text }) => values[text]), isAnswered);
+
+export function planOf(lesson: Lesson, index: number, evaluate: TextOf, isAnswered: boolean): Plan {
+  const values: Record<string, string | undefined> = {};
+  const textOf: TextOf = (template) => filledIn(template, (part) => (values[part.text] ??= evaluate([part])));
   const step = { ...stepAt(lesson, index)!, setup: [] };
   const recent = [step, stepAt(lesson, index - 1) ?? []].flat();
   const isHidden = step.guess?.hidesRest === true && !isAnswered;
@@ -79,6 +93,8 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
     meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),
     accounts: namedByChecks(step).flatMap((name) => name.match(/(?<=system:serviceaccount:)[\w.:-]+/g) ?? []),
     named: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
+    isAnswered,
+    values,
   };
 }
 

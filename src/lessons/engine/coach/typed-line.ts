@@ -9,12 +9,22 @@ import type { Plan } from './plan.ts';
 import type { NearMiss } from './similarity/differences.ts';
 import type { Verdict } from './verdict.ts';
 
+/** What the coach knew when a line ended. */
+export interface Circumstances {
+  /** How many lines the learner had typed before. */
+  readonly number: number;
+  readonly ran: readonly string[];
+  readonly canTellSkipped: boolean;
+  readonly namespace: string;
+}
+
 /** A command line that has finished. */
 export interface TypedLine extends Verdict {
   readonly command: FinishedCommand;
   readonly step: number;
   readonly plan: Plan;
   readonly candidates: Candidates;
+  readonly circumstances: Circumstances;
   /** Whether the line's step has passed since the line ran. */
   readonly hasPassed?: boolean;
 }

@@ -7,12 +7,13 @@ import type { RequestRecord } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { hasOtherTarget, type Leftovers } from './fixes.ts';
 import { LineRequests } from './line-requests.ts';
+import { loggedLineOf, type LoggedLine, type TypedLog } from './logged-lines.ts';
 import { isMeantToFail, type Plan } from './plan.ts';
-import type { TypedRecord } from './record.ts';
+import type { EarlyLine, TypedRecord } from './record.ts';
 import { adviceOnCommands } from './rule-list.ts';
 import { misreadingOf } from './rules/misreading.ts';
 import { isMisspelling } from './similarity/differences.ts';
-import { effectsOf, hasArgument, hasTakenEffect, spoils, writes, type TypedLine } from './typed-line.ts';
+import { effectsOf, hasArgument, hasTakenEffect, spoils, writes, type Circumstances, type TypedLine } from './typed-line.ts';
 import { isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
 /** How many typed lines are remembered. */
@@ -41,8 +42,8 @@ export class TypedLines {
   namespace = 'default';
   /** The IDs of the step's commands that the learner has run, by step. */
   #ran = new Map<number, Set<string>>();
-  /** The step at which a stored attempt has resumed. It was saved at its last change, so `#ran` may lack that command and later ones. */
-  #resumedStep: number | undefined;
+  #firstStep: TypedLog['firstStep'] = 0;
+  #count = 0;
   #lines: TypedRecord['lines'] = [];
   #recent: TypedRecord['recent'] = [];
   #refusals = new Map<string, number>();
@@ -101,7 +102,6 @@ export class TypedLines {
   /** Forgets which commands of a step have run, because it begins again. */
   begin(step: number): void {
     this.#ran.delete(step);
-    this.#resumedStep = undefined;
     this.#cached = undefined;
   }
 
@@ -117,13 +117,37 @@ export class TypedLines {
     );
   }
 
-  restore(step: number, ran: ReadonlySet<string>, namespace: string, isResumed: boolean): void {
-    this.#ran = new Map([[step, new Set(ran)]]);
-    if (isResumed) this.#resumedStep = step;
-    this.namespace = namespace;
-    this.#lines = this.#lines.filter((line) => line.step < step);
+  log(early: readonly EarlyLine[]): TypedLog {
+    const numberOf = ({ circumstances }: TypedLine): number => circumstances.number;
+    // A recent line comes last, because only that copy knows whether its step has passed.
+    const all = new Map([...this.#lines, ...early.map(({ line }) => line), ...this.#recent].map((line) => [numberOf(line), line]));
+    const lines = [...all.values()]
+      .sort((a, b) => numberOf(a) - numberOf(b))
+      .map((line) => {
+        const timing = early.find((each) => numberOf(each.line) === numberOf(line));
+        return loggedLineOf(line, this.#recent.includes(line), timing && { readyMs: timing.readyMs });
+      });
+    const ran = [...this.#ran].map(([step, ids]) => [step, [...ids]] as const);
+    return { lines, ran, firstStep: this.#firstStep, namespace: this.namespace, restart: this.#restart };
+  }
+
+  /** Replaces the record by analyzing the log's lines again. Returns them in the log's order. */
+  restore({ lines, ran, firstStep, namespace, restart }: TypedLog, planOf: (line: LoggedLine) => Plan): TypedLine[] {
+    this.#lines = [];
+    const restored = lines.map((logged) => {
+      const { line, exitCode, output, login, number, ran, canTellSkipped, namespace } = logged;
+      this.#requests = new LineRequests();
+      for (const request of logged.requests) this.#requests.add(request);
+      return this.#add({ line, exitCode, output, login }, logged.step, planOf(logged), { number, ran, canTellSkipped, namespace });
+    });
+    this.#recent = restored.flatMap((line, at) => (lines[at]!.isRecent ? { ...line, hasPassed: lines[at]!.hasPassed } : [])).reverse();
+    this.#ran = new Map(ran.map(([step, ids]) => [step, new Set(ids)]));
+    this.#count = (lines.at(-1)?.number ?? -1) + 1;
+    [this.#firstStep, this.namespace, this.#restart] = [firstStep, namespace, restart];
     this.#requests = new LineRequests();
-    this.forget();
+    this.#refusals.clear();
+    this.#cached = undefined;
+    return restored;
   }
 
   /**
@@ -154,7 +178,16 @@ export class TypedLines {
 
   /** Analyzes and records a finished line. `hasOwnFault` means that the learner may have used the Faults panel instead of a command. */
   noteEnd(command: FinishedCommand, step: number, plan: Plan, hasOwnFault = false): TypedLine {
-    const ran = new Set(this.ranIn(step));
+    return this.#add(command, step, plan, {
+      number: this.#count++,
+      ran: [...this.ranIn(step)],
+      canTellSkipped: !hasOwnFault && step >= this.#firstStep && !this.hasOwnSolutionIn(step),
+      namespace: this.namespace,
+    });
+  }
+
+  #add(command: FinishedCommand, step: number, plan: Plan, circumstances: Circumstances): TypedLine {
+    const ran = new Set(circumstances.ran);
     this.#ran.set(step, ran);
     const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
     const strayCalls = done.flatMap(({ nearMiss, doubt = nearMiss, unknown }) =>
@@ -163,15 +196,8 @@ export class TypedLines {
     const earlier = this.#lines.flatMap((line) =>
       !line.hasFailed ? line.calls : line.nearMiss && hasTakenEffect(line, line.nearMiss) ? [line.nearMiss.typed] : [],
     );
-    const mayHaveRunMore = step === this.#resumedStep && command.exitCode === 0;
-    const verdict = verdictOf(command, plan, {
-      ran,
-      strayCalls,
-      earlier,
-      canTellSkipped: !hasOwnFault && !mayHaveRunMore && !this.hasOwnSolutionIn(step),
-      namespace: this.namespace,
-    });
-    const line = { ...verdict, command, step, plan, candidates: this.#requests.noteEnd(command, verdict.calls) };
+    const verdict = verdictOf(command, plan, { ...circumstances, ran, strayCalls, earlier });
+    const line = { ...verdict, command, step, plan, circumstances, candidates: this.#requests.noteEnd(command, verdict.calls) };
     if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
     else {
       // Mark the calls before the failed one as run, because they probably succeeded.

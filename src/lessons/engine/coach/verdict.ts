@@ -16,7 +16,7 @@ import { closestCall, closestMatch } from './similarity/measure.ts';
 export interface Progress {
   /** The IDs of the step's commands that have run. State saved by earlier releases has whole lines instead. */
   readonly ran: ReadonlySet<string>;
-  /** Whether a command that `ran` lacks was really skipped. The learner may have done it in another way, or just before a reload. */
+  /** Whether a command that `ran` lacks was really skipped. The learner may have done it in another way. */
   readonly canTellSkipped: boolean;
   /** The learner's calls that created an extra object, or changed a different object than the step's command does. */
   readonly strayCalls: readonly Call[];

@@ -312,6 +312,7 @@ export class Course implements Lessons {
       schedule,
       realNowMs: () => this.#options.realWallMs(),
       onChange: (check) => this.#onSessionChange(session, check),
+      onChangingLine: () => session === this.#present?.session && this.attempts.current?.completeSave(session.log),
     });
     lab.on('change', () => void this.#standby?.checkRoom());
     return { lab, session };

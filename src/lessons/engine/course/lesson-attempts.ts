@@ -46,7 +46,8 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   state: (wallMs) => session.storedMark(wallMs),
   summary() {
     const { step, answer, hasActed, yourTurn, checks } = session.state;
-    return [step, answer, hasActed, yourTurn, checks.map(({ passed, isSpoiled }) => [passed, isSpoiled]), session.hintsOpened.size];
+    const results = checks.map(({ passed, isSpoiled }) => [passed, isSpoiled]);
+    return [step, answer, hasActed, yourTurn, results, session.hintsOpened.size, session.coach.dismissals];
   },
   isAtRest: () => session.isAtRest,
   untilSettled: () => session.untilStepOpens(),
@@ -124,6 +125,12 @@ export class LessonAttempts {
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // Take the wrong answers and hints from the saved progress, which is written sooner than the cluster and may have one more.
     const { refused, hints } = latest?.seed === head.seed ? latest : {};
-    return { lesson, seed: head.seed, stored, from: { passed, refused, hints, step: shown } };
+    const log = attempts.lateLogOf(head);
+    return {
+      lesson,
+      seed: head.seed,
+      stored: log ? { ...stored, state: { ...state, log } } : stored,
+      from: { passed, refused, hints, step: shown },
+    };
   }
 }

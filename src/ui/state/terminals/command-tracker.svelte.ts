@@ -59,10 +59,22 @@ export class ShellCommand {
   isFullScreen = $state(false);
   /** The command that opened the remote shell. It's undefined on the workstation. */
   login: string | undefined;
+  /** Whether the command ended before the terminal was opened, so that only its output is left on the screen. */
+  isRestored = false;
   readonly line: string;
 
   constructor(line: string) {
     this.line = line;
+  }
+
+  static restored({
+    line,
+    output,
+    exitCode,
+    hasLoggedIn,
+  }: Pick<ShellCommand, 'line' | 'output' | 'exitCode' | 'hasLoggedIn'>): ShellCommand {
+    const result = { written: output, writtenLength: output.length, exitCode, hasLoggedIn };
+    return Object.assign(new ShellCommand(line), result, { isRunning: false, isRestored: true });
   }
 
   get output(): string {

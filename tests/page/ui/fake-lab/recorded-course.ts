@@ -17,12 +17,15 @@ export class RecordedSession {
   readonly enterStep = nothing;
   readonly explain = nothing;
   readonly noteCommand = nothing;
+  readonly noteRun = nothing;
+  readonly runs = [];
   readonly noteDrill = nothing;
   readonly openHint = nothing;
   readonly takeBack = nothing;
   /** The command whose Run button is next. */
   run: RecordedRun | undefined;
   #reached = 0;
+  #clickedStep = -1;
   #open: { answer?: Answer; hasActed?: boolean } = {};
 
   constructor(
@@ -46,6 +49,7 @@ export class RecordedSession {
       isActing: false,
       hasActed: false,
       isDisturbed: false,
+      clickedStep: this.#clickedStep,
       ...this.#open,
     };
   }
@@ -63,6 +67,7 @@ export class RecordedSession {
 
   act(): void {
     this.#open.hasActed = true;
+    this.#clickedStep = this.#reached;
     this.onChange();
   }
 

@@ -33,7 +33,7 @@
     if (tasksLeft[0] === 'guess') return view.isPrediction ? texts.predict : texts.answer;
     const commands = tasksLeft.filter((task) => task !== 'act' && task !== 'guess' && !view.runs.runOf(task)?.isRunning).length;
     const checks = view.isOpen ? now.checks.filter(({ passed }) => !passed).length : 0;
-    if (commands > 0 && !view.isResumed) return texts.commandsLeft(commands);
+    if (commands > 0) return texts.commandsLeft(commands);
     return checks > 0 ? texts.checksLeft(checks) : '';
   });
 

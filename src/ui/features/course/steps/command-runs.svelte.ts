@@ -4,22 +4,26 @@ import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
 import {
   chainedIn,
+  commandsOfStep,
   hasFailed,
   isSameCommand,
   needsRepeat,
   setsOwnPace,
   standingOf,
   type Command,
+  type CommandRun,
   type LessonSession,
-  type Standing,
+  type SessionState,
 } from '#lessons';
 import { CommandRunner, TICK_MS } from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
-import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import { arePodsStarting } from '../../../state/terminals/starting-pods.ts';
 import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 import { every } from '../../../state/updates/every.ts';
+
+export const commandKey = (step: number, index: number): string => `${step}/${index}`;
 
 /** A command of the step on screen. Its key stays the same in every language. */
 export interface StepCommand {
@@ -46,20 +50,28 @@ export type RunFlaw = 'early' | 'late' | 'failed';
 
 /** The step on screen. */
 interface ShownStep {
+  readonly at: number;
+  readonly now: SessionState;
   readonly commands: readonly StepCommand[];
   /** Returns what would be wrong with running a command now. */
   mistiming(key: string): 'early' | 'late' | undefined;
   showOutput(): void;
 }
 
-interface Run {
+interface Run extends Pick<CommandRun, 'step' | 'index' | 'mistiming' | 'earlier' | 'atMs'> {
   readonly block: Command | undefined;
-  readonly mistiming: 'early' | 'late' | undefined;
-  readonly earlier: Standing;
   readonly command: ShellCommand;
+  /** It's undefined for a run from the session's log. */
   readonly shell: Shell | undefined;
-  /** The lab time at which the run began. */
-  readonly atMs: number;
+}
+
+function loggedRunsOf({ lesson, runs }: LessonSession): ReadonlyMap<string, Run> {
+  return new SvelteMap(
+    runs.map((run) => [
+      commandKey(run.step, run.index),
+      { ...run, block: commandsOfStep(lesson, run.step)[run.index], command: ShellCommand.restored(run), shell: undefined },
+    ]),
+  );
 }
 
 /**
@@ -79,7 +91,10 @@ export class CommandRuns {
   readonly #step: ShownStep;
   /** Its blocks have one command each, and a command's key is both its text and its block's ID. */
   readonly #runner: CommandRunner<Shell>;
+  /** The runs that this page has seen. They take the place of those in `#logged`. */
   readonly #runs = new SvelteMap<string, Run>();
+  /** The runs that the session had in its log when it was last resumed or restored. */
+  readonly #logged: ReadonlyMap<string, Run>;
   /** The keys of the commands that are waiting to run, in the order in which their Run buttons were clicked. */
   #queue = $state.raw<readonly string[]>([]);
   #hasOpenBlocks = $state(false);
@@ -94,6 +109,11 @@ export class CommandRuns {
     this.#views = views;
     this.#session = session;
     this.#step = step;
+    const restores = $derived(step.now.restores);
+    this.#logged = $derived.by(() => {
+      void restores;
+      return untrack(() => loggedRunsOf(session));
+    });
     this.#runner = new CommandRunner({
       front: () => views.terminals.front,
       type: (shell, line, key) => {
@@ -141,13 +161,17 @@ export class CommandRuns {
     this.#followRunner();
   }
 
+  #latestRun(key: string): Run | undefined {
+    return this.#runs.get(key) ?? this.#logged.get(key);
+  }
+
   runOf(key: string | undefined): ShellCommand | undefined {
-    return this.#runs.get(key ?? '')?.command;
+    return this.#latestRun(key ?? '')?.command;
   }
 
   /** Returns why the command's latest run gets no captions. */
   flawOf(key: string): RunFlaw | undefined {
-    const run = this.#runs.get(key);
+    const run = this.#latestRun(key);
     if (!run?.block) return undefined;
     const { block, command, mistiming } = run;
     return mistiming ?? (!command.passesOnExitCode && hasFailed(block, command.exitCode) ? 'failed' : undefined);
@@ -157,16 +181,16 @@ export class CommandRuns {
   needsRepeat(key: string): boolean {
     const flaw = this.flawOf(key);
     if (flaw === undefined || flaw === 'late' || this.#session.lesson.isPage) return false;
-    return needsRepeat(flaw, this.#runs.get(key)!.earlier);
+    return needsRepeat(flaw, this.#latestRun(key)!.earlier);
   }
 
   /** Whether a command has run as its step describes. */
   counts(key: string): boolean {
-    return this.#runs.has(key) && !this.needsRepeat(key);
+    return this.#latestRun(key) !== undefined && !this.needsRepeat(key);
   }
 
   shellOf(key: string): Shell | undefined {
-    return this.#runs.get(key)?.shell;
+    return this.#runs.get(key)?.shell ?? this.#views.terminals.front;
   }
 
   /** Whether a command is queued or running. A login, such as ssh, counts as finished once its prompt appears. */
@@ -241,7 +265,7 @@ export class CommandRuns {
     // If the lesson itself opened the remote shell, its next commands are meant to run there.
     if (tracker.status === 'login' && !this.#isKnown(tracker.current)) return 'login';
     if (command?.awaits) return command.awaits;
-    const hasWaited = lab.nowMs - this.#waitingSinceMs > READY_AFTER_PASS_MS || this.#runs.has(key);
+    const hasWaited = lab.nowMs - this.#waitingSinceMs > READY_AFTER_PASS_MS || this.#latestRun(key) !== undefined;
     const isReady =
       command?.line !== undefined && (learning.watch(this.#session).isReady(command.block) || (command.isStepPassed && hasWaited));
     return isReady ? undefined : 'ready';
@@ -249,7 +273,7 @@ export class CommandRuns {
 
   /** When the learner's first command began. Older pods are from the lesson's setup, and one that isn't ready may be the fault to find. */
   get #firstRunMs(): number {
-    return Math.min(...[...this.#runs.values()].map(({ atMs }) => atMs));
+    return Math.min(...[...this.#logged.values(), ...this.#runs.values()].map(({ atMs }) => atMs));
   }
 
   get #nowMs(): number {
@@ -273,10 +297,14 @@ export class CommandRuns {
 
   #recordRun(key: string, command: ShellCommand): void {
     this.#waitingSinceMs = this.#nowMs;
+    const { at, commands } = this.#step;
+    const index = commands.findIndex((each) => each.key === key);
     this.#runs.set(key, {
-      block: this.#step.commands.find((each) => each.key === key)?.block,
+      step: at,
+      index,
+      block: commands[index]?.block,
       mistiming: this.#step.mistiming(key),
-      earlier: standingOf(this.#runs.has(key), this.counts(key)),
+      earlier: standingOf(this.#latestRun(key) !== undefined, this.counts(key)),
       command,
       shell: this.#views.terminals.front,
       atMs: this.#nowMs,
@@ -295,7 +323,10 @@ export class CommandRuns {
     for (const key of keys) this.#recordRun(key, command);
   }
 
-  #report({ line, exitCode, output, passesOnExitCode, login }: ShellCommand): void {
+  #report(ended: ShellCommand): void {
+    const { line, exitCode, output, passesOnExitCode, login, hasLoggedIn } = ended;
+    for (const { command, step, index, mistiming, earlier, atMs } of this.#runs.values())
+      if (command === ended) this.#session.noteRun({ step, index, line, output, exitCode, hasLoggedIn, mistiming, earlier, atMs });
     if (exitCode !== undefined) this.#session.noteCommand({ line, login, exitCode: passesOnExitCode ? 0 : exitCode, output });
   }
 

@@ -7,6 +7,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { fillPlaceholders } from '#code-blocks';
 import {
   commandsIn,
+  commandsOfStep,
   isTooEarly,
   remainingTasks,
   readsGuess,
@@ -30,7 +31,7 @@ import { PassedTimes } from './passed-times.svelte.ts';
 import { plainInline } from './plain-inline.ts';
 import { activeGlossary } from '../../inspect/glossary/glossary.ts';
 import { markTerms } from '../../inspect/glossary/term-marks.ts';
-import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
+import { commandKey, CommandRuns, type StepCommand } from './command-runs.svelte.ts';
 import { StepActions } from './step-actions.svelte.ts';
 import { asksForKubectl, stepCommand } from './step-command.ts';
 import type { Span } from '../../../model/trace/followed-request.ts';
@@ -77,8 +78,6 @@ export class LessonView {
   isTimelineWanted = $state(false);
   /** The index of the step whose result the learner has seen or asked for, or -1. */
   #revealedAt = $state(-1);
-  /** The step that was partly done when the lesson opened, or -1. */
-  #resumedAt = $state<number>();
   /** The furthest step that has been on screen since the cluster was last restored. */
   #furthest = $state(0);
   readonly #passedTimes = new PassedTimes();
@@ -102,22 +101,24 @@ export class LessonView {
     this.tasksLeft = $derived(this.#listTasksLeft());
     this.#chosen = open.session.firstStep;
     const { attempt } = learning;
-    this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
-    $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
-    $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
-    $effect(
-      () =>
-        void (this.#furthest = Math.min(
-          Math.max(
-            untrack(() => this.#furthest),
-            this.at,
-          ),
-          this.now.step,
-        )),
-    );
+    const { hasSkippedYourTurn = false, furthestStep = 0, revealedStep = -1 } = attempt?.head.view ?? {};
+    [this.hasSkippedYourTurn, this.#furthest, this.#revealedAt] = [hasSkippedYourTurn, furthestStep, revealedStep];
     $effect(() => {
-      if (this.isPrepared) this.#resumedAt ??= this.now.checks.some(({ passed }) => passed) ? this.now.step : -1;
+      if (!this.isPrepared) return;
+      const furthest = untrack(() => this.#furthest);
+      this.#furthest = Math.min(Math.max(furthest, this.at), this.now.step);
     });
+    $effect(() => {
+      if (this.isPrepared) this.#revealedAt = this.hasResult ? this.at : -1;
+    });
+    $effect(() =>
+      attempt?.setView({
+        step: this.at,
+        furthestStep: this.#furthest,
+        revealedStep: this.#revealedAt,
+        hasSkippedYourTurn: this.hasSkippedYourTurn,
+      }),
+    );
     this.#passedTimes.follow(
       () => (this.isPrepared ? this.now.step + Number(this.now.yourTurn === 'passed') : undefined),
       () => views.lab.lab?.time.now ?? 0,
@@ -170,9 +171,8 @@ export class LessonView {
     const afterButton = this.isOpen && this.now.isActing ? commandsIn(step.text.slice(step.before.act)) : [];
     const afterGuess = this.needsGuess ? commandsIn(step.text.slice(step.before.guess)) : [];
     const isStarting = !this.isPrepared || this.now.yourTurn === 'preparing';
-    const introduction = at === 0 ? this.lesson.introduction : [];
-    return commandsIn([...step.text, ...step.hints.flatMap(({ text }) => text), ...step.why, ...introduction]).map((block, index) => ({
-      key: `${at}/${index}`,
+    return commandsOfStep(this.lesson, at).map((block, index) => ({
+      key: commandKey(at, index),
       block,
       line: this.#lineOf(block),
       awaits: isStarting ? 'start' : afterGuess.includes(block) ? 'guess' : afterButton.includes(block) ? 'button' : undefined,
@@ -215,7 +215,7 @@ export class LessonView {
       ...this.keysIn(text.slice(before.act)),
     ];
     // Nothing is left to do if the learner has passed the step without its button or any of its commands.
-    const { hasPressed } = this.actions;
+    const hasPressed = this.now.clickedStep === this.at;
     if (isPassed && !hasPressed && !tasks.some((key) => this.runs.runOf(key))) return [];
     // Whether a command is a watch that comes right before the step's button, and so keeps running while the learner clicks that button.
     const staysOpen = (key: string): boolean =>
@@ -229,11 +229,6 @@ export class LessonView {
     const needsRepeat = (task: StepTask): boolean => this.runs.needsRepeat(task);
     const left = remainingTasks(tasks, { isDone, needsRepeat, firstOpen }).filter((task) => task !== 'guess');
     return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
-  }
-
-  /** Whether the step on screen began before a reload. Its checks are stored, but not which of its commands have run. */
-  get isResumed(): boolean {
-    return this.at === this.#resumedAt;
   }
 
   get isPrepared(): boolean {

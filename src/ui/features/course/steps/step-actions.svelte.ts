@@ -1,6 +1,6 @@
 /** What the buttons of a lesson's step do: run a command or the step's actions, and bring the terminal or the step's file into view. */
 import { tick } from 'svelte';
-import { isOwnLesson, type Lesson, type LessonSession, type SessionState } from '#lessons';
+import { isOwnLesson, type Lesson, type LessonSession } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import { showsNoCluster } from '../../../state/router/router.svelte.ts';
 import type { OpenFiles } from '../../workbench/workspace/open-files.svelte.ts';
@@ -11,7 +11,6 @@ interface ShownStep {
   readonly session: LessonSession;
   readonly lesson: Lesson;
   readonly runs: CommandRuns;
-  readonly now: SessionState;
   readonly at: number;
   readonly file: string | undefined;
   readonly failure: { readonly error: unknown } | undefined;
@@ -20,18 +19,10 @@ interface ShownStep {
 }
 
 export class StepActions {
-  /** The step whose button the learner has pressed last, and how often the cluster had been restored by then. */
-  #pressed = $state.raw<{ readonly at: number; readonly restores: number }>();
-
   constructor(
     private readonly views: Views,
     private readonly view: ShownStep,
   ) {}
-
-  /** Whether the learner has pressed the button of the step on screen since the cluster was last restored. */
-  get hasPressed(): boolean {
-    return this.#pressed?.at === this.view.at && this.#pressed.restores === this.view.now.restores;
-  }
 
   /** Runs the actions of the step's button. A small embed switches to the scene meanwhile, unless the step is about terminal output. */
   async act(): Promise<void> {
@@ -39,8 +30,7 @@ export class StepActions {
     await this.closeReplayAndCompare();
     await this.#saveFile();
     if (layout.isCompact && !layout.isReadingStep && !layout.hasPictureInStep) router.showTab('view');
-    this.#pressed = { at: this.view.at, restores: this.view.now.restores };
-    await this.view.attempt(() => this.view.session.act());
+    await this.view.attempt(() => this.view.session.act({ isClick: true }));
     if (layout.isCompact && this.view.failure) router.showTab('lesson');
   }
 

@@ -17,6 +17,11 @@ const OUTPUTS_MAX = 50;
 type Direction = 'up' | 'down' | 'left' | 'right';
 type MarkedLine = LineRows & { readonly words: MarkMatch };
 
+interface Output {
+  readonly rows: OutputRows;
+  readonly tables: TableWidth;
+}
+
 /** The marks to draw. Rows are counted from the top of the viewport. */
 export interface MarksInView {
   readonly cellPx: ScreenSize['cellPx'];
@@ -31,7 +36,9 @@ export interface MarksInView {
 export class ScreenMarks {
   readonly #terminal: Terminal;
   readonly #size: ScreenSize;
-  readonly #outputs = new Map<ShellCommand | undefined, { readonly rows: OutputRows; readonly tables: TableWidth }>();
+  readonly #outputs = new Map<ShellCommand | undefined, Output>();
+  /** Everything above the first command, which is where a resumed shell shows its earlier output. */
+  readonly #earlier: Output;
   readonly #batch = createFrameBatch(() => this.#draw());
   #marks: readonly TerminalMark[] = [];
   #onDraw: ((view: MarksInView) => void) | undefined;
@@ -43,6 +50,7 @@ export class ScreenMarks {
   constructor(terminal: Terminal, element: HTMLElement, size: ScreenSize) {
     this.#terminal = terminal;
     this.#size = size;
+    this.#earlier = { rows: new OutputRows(terminal), tables: size.tables };
     terminal.onRender(() => this.#draw());
     element.addEventListener('scroll', () => this.#draw());
     for (const type of ['wheel', 'pointerdown', 'keydown', 'focusin'])
@@ -52,6 +60,7 @@ export class ScreenMarks {
   onStart(command: ShellCommand): void {
     if (this.#held) this.#terminal.scrollToBottom();
     [this.#held, this.#followed] = [undefined, command];
+    if (!this.#earlier.rows.isFinished) this.#earlier.rows.finish();
     this.#outputs.set(command, { rows: new OutputRows(this.#terminal), tables: this.#size.tables });
     if (this.#outputs.size <= OUTPUTS_MAX) return;
     const [oldest] = this.#outputs.keys();
@@ -95,7 +104,7 @@ export class ScreenMarks {
   reveal(mark: TerminalMark, isChosen: boolean): boolean {
     if (this.#linesOf(mark).length === 0) return false;
     if (!isChosen && mark.command !== this.#followed) return true;
-    if (isChosen) this.#size.widen(this.#outputs.get(mark.command)!.tables.columns);
+    if (isChosen) this.#size.widen(this.#outputOf(mark.command)!.tables.columns);
     this.#held = mark;
     this.#batch.request();
     return true;
@@ -121,8 +130,12 @@ export class ScreenMarks {
     this.#onDraw = undefined;
   }
 
+  #outputOf(command: ShellCommand | undefined): Output | undefined {
+    return command?.isRestored ? this.#earlier : this.#outputs.get(command);
+  }
+
   #linesOf({ command, found }: TerminalMark): MarkedLine[] {
-    const rows = found.length > 0 ? this.#outputs.get(command)?.rows : undefined;
+    const rows = found.length > 0 ? this.#outputOf(command)?.rows : undefined;
     rows?.update();
     return found.flatMap((words) => {
       const line = rows?.find(words);
@@ -136,7 +149,7 @@ export class ScreenMarks {
     const [cells] = line ? cellsOf(terminal, line, line.words) : [];
     if (!cells) return;
     const { baseY, viewportY } = terminal.buffer.active;
-    const commandRow = this.#outputs.get(mark.command)!.rows.firstRow - 1;
+    const commandRow = this.#outputOf(mark.command)!.rows.firstRow - 1;
     // Scroll to the bottom if the mark is visible there. Otherwise, start at the command if that fits, so that its table's headings are
     // visible.
     const fitsWithCommand = line!.to - commandRow <= Math.ceil((terminal.rows * 2) / 3);
@@ -171,8 +184,8 @@ export class ScreenMarks {
         );
       const shown = near.filter(({ row }) => row >= 0 && row < terminal.rows);
       highlights.push(...shown);
-      const { firstRow, lastRow } = this.#outputs.get(mark.command)!.rows;
-      if (top - firstRow > 1 && lastRow > top) earlier = { command: mark.command!, rows: top - firstRow };
+      const { firstRow, lastRow } = this.#outputOf(mark.command)!.rows;
+      if (top - firstRow > 1 && lastRow > top && !mark.command!.isRestored) earlier = { command: mark.command!, rows: top - firstRow };
       const upOrDown = (near[0]?.row ?? lines[0]!.from - top) < 0 ? 'up' : 'down';
       return { mark, direction: shown[0] ? sideOf(shown[0], shownColumns) : upOrDown } as const;
     });

@@ -44,6 +44,7 @@ function openingsWith({ progress: count, cluster, shown, yourTurn, hasVariants }
     snapshot: { state: { spec: DEFAULT_SPEC } },
   };
   const attempts = {
+    lateLogOf: () => undefined,
     find: async () => (cluster === undefined ? undefined : stored),
     keyOf: () => 'lesson/a',
     isLink: () => false,
