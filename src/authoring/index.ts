@@ -11,6 +11,7 @@ export { respond } from './preview/respond.ts';
 export { LAB_PATH, watchCourse } from './preview/watch-course.ts';
 export { withoutScenarios, withScenarios } from './scenarios/publish.ts';
 export { textsWithPrefix } from './settings/texts-file.ts';
+export { pageFoldersOf } from './pages/page-folders.ts';
 export { singleFileWithCourse, siteWithCourse } from './site/add-course.ts';
 export { readContent, withoutContent } from './site/read-content.ts';
 export { amountOf, buildWarnings, describeCourse } from './site/report.ts';

@@ -9,6 +9,7 @@ import {
   LAB_FOLDER,
   locateCourse,
   describeCourse,
+  pageFoldersOf,
   publishPages,
   readContent,
   readCourse,
@@ -81,7 +82,8 @@ export async function build(args, lab) {
   const found = values.pages ? withScenarios(read) : withoutScenarios(read);
   const { problems, warnings, steps, unreadable } = await readContent(found);
   if (problems.length > 0) throw new CourseError(problems);
-  const course = { ...withoutContent(found, unreadable), ...(values.pages && { hasPages: true }) };
+  const pageFolders = await pageFoldersOf(found);
+  const course = { ...withoutContent(found, unreadable), ...(values.pages && { hasPages: true }), pageFolders };
 
   const out = realPath(resolve(values.out));
   /** @type {Record<string, Buffer | string>} */

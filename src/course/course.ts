@@ -23,6 +23,20 @@ export interface CourseScenario {
   readonly checks: Readonly<Record<number, string>>;
 }
 
+/** Where a page with commands is in the home directory, and what that means for Run. */
+export interface PageFolder {
+  /** The Markdown file's path in the course. */
+  readonly path: string;
+  /** Its folder, relative to the home directory. */
+  readonly folder: string;
+  /** The paths that its commands name and that exist in that folder. It's empty if the page changes directory itself. */
+  readonly files: readonly string[];
+  /** The operand of its first `cd` on the workstation. */
+  readonly cd?: string;
+  /** Whether an earlier page changes directory. */
+  readonly followsCd?: boolean;
+}
+
 /** The settings from `course.yaml`, with the defaults filled in. */
 export interface CourseSettings {
   /** The course's ID, which also names its stored cluster. It stays the same from build to build. */
@@ -46,6 +60,8 @@ export interface CourseSettings {
   readonly isPreview?: boolean;
   /** Whether the folder above the lab has the course's pages. */
   readonly hasPages?: boolean;
+  /** The pages that tell Run where their commands belong. */
+  readonly pageFolders?: readonly PageFolder[];
   /** The language tag of the author's interface texts. */
   readonly language?: string;
   /** The paths of the files that are executable. */

@@ -24,7 +24,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   raft: [],
   'program-index': [],
   'code-blocks': ['program-index'],
-  runner: ['code-blocks', 'rules'],
+  runner: ['code-blocks', 'course', 'rules'],
   live: ['code-blocks', 'embedding', 'scenarios', 'texts'],
   scenarios: ['code-blocks', 'lab'],
   releases: [],

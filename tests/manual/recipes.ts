@@ -110,7 +110,7 @@ export async function playRecipe({ text, query, fault }: Recipe): Promise<string
   };
   try {
     if (fault) await settle(lab.faults.begin(fault));
-    const reader = new Reader(workspaceOn(student), page, '', report);
+    const reader = new Reader(workspaceOn(student), page, undefined, report);
     for (const { commands, fails } of page.blocks) for (const command of commands) await reader.run(command, fails);
     await reader.leave();
     for (const { index, 1: pattern = '' } of text.matchAll(/<!-- prints: (.*?) -->/g)) {

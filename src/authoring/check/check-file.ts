@@ -1,4 +1,5 @@
 /** Runs the commands of one page, lesson, task or figure on a simulated cluster, and reports the problems. */
+import type { PageFolder } from '#course';
 import type { Lab } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { allSteps, LessonError, setsOwnPace, TaskSession, type Lesson, type Task } from '#lessons';
@@ -17,8 +18,10 @@ import type { FileReport } from './report.ts';
 
 export interface CheckedFile {
   readonly text: string;
-  /** The file's folder, relative to the home directory. */
-  readonly folder: string;
+  /** Where Run puts the file's commands. */
+  readonly folder: PageFolder | undefined;
+  /** The same for all pages of the course. */
+  readonly pageFolders: readonly PageFolder[];
   readonly report: FileReport;
 }
 
@@ -60,7 +63,8 @@ async function reportClusterGaps(cluster: SimulatedLab, { text, report }: Checke
 }
 
 export async function checkLesson(lesson: Lesson, file: CheckedFile, start: StartCluster): Promise<void> {
-  const { text, folder, report } = file;
+  const { text, pageFolders, report } = file;
+  const folder = lesson.isPage ? file.folder : undefined;
   const trials = new LessonTrials(lesson, async (): Promise<Learner> => {
     const cluster = await start(lesson.id, lesson.cluster);
     return openLesson(lesson, cluster, reportingCommands(cluster, report));
@@ -80,7 +84,7 @@ export async function checkLesson(lesson: Lesson, file: CheckedFile, start: Star
   }
   await play('the Run buttons work', async () => {
     const learner = await trials.restart();
-    const reader = setsOwnPace(lesson) ? undefined : new Reader(workspaceOn(learner.cluster), readPage(text), folder, report);
+    const reader = setsOwnPace(lesson) ? undefined : new Reader(workspaceOn(learner.cluster, pageFolders), readPage(text), folder, report);
     await followText(learner, { onFinding: report.add, reader }).finally(() => reportClusterGaps(learner.cluster, file));
   });
   trials.close();

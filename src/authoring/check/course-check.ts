@@ -1,8 +1,9 @@
 /** Checks the files of a course one after the other. Pages share a cluster, and lessons and tasks get their own. */
-import { dirname, join, posix } from 'node:path';
+import { posix } from 'node:path';
 import { readFigure, readLesson, readTask } from '#lessons';
+import { findPage } from '#runner';
 import { originalOf } from '../folder/content.ts';
-import { isAtOrIn, pathInside, textOf } from '../folder/paths.ts';
+import { isAtOrIn, textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { readAllowed } from '../folder/scan.ts';
 import { readContent } from '../site/read-content.ts';
@@ -35,9 +36,9 @@ export class CourseCheck {
   }
 
   #file(path: string, variant?: string): CheckedFile {
-    const { folder, filesFolder, scan } = this.course;
+    const { pageFolders = [], scan } = this.course;
     const text = textOf(readAllowed(scan, path)!);
-    return { text, folder: pathInside(filesFolder, dirname(join(folder, path))) ?? '', report: this.report.forFile(path, text, variant) };
+    return { text, folder: findPage(pageFolders, path), pageFolders, report: this.report.forFile(path, text, variant) };
   }
 
   async #checkPage(path: string): Promise<void> {

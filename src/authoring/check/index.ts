@@ -10,6 +10,7 @@ import { CourseError } from '../folder/course-error.ts';
 import { siteDownloadWarnings } from '../folder/mappings.ts';
 import { readCourse, type FolderCourse } from '../folder/read-course.ts';
 import { expandWildcards } from '../folder/wildcards.ts';
+import { pageFoldersOf } from '../pages/page-folders.ts';
 import { figuresOf } from '../site/read-content.ts';
 import { clusterStarter } from './cluster.ts';
 import { CourseCheck } from './course-check.ts';
@@ -80,7 +81,8 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   const report = new Report(folder, values.verbose ?? false, print);
   let hasFigure = false;
   try {
-    const course = await readCourse(folder, { files: values.files, tracked: values.tracked });
+    const read = await readCourse(folder, { files: values.files, tracked: values.tracked });
+    const course = { ...read, pageFolders: await pageFoldersOf(read, true) };
     hasFigure = course.embeds.hasFigure;
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
     if (names.length === 0) reportWarnings(course, report);

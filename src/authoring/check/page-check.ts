@@ -12,7 +12,7 @@ import { ClickTrial } from './pages/click-trial.ts';
 import { Guesses } from './pages/guesses.ts';
 import { PagePlayer, type PageToPlay, type Session } from './pages/page-player.ts';
 import { readPage } from './pages/page.ts';
-import { workspaceOn } from './pages/reader.ts';
+import { workspaceOn, type Workspace } from './pages/reader.ts';
 import { expectsCluster, Resumer } from './pages/resume.ts';
 import { fillVariables, hiddenCommands } from './pages/templates.ts';
 import type { Report } from './report.ts';
@@ -62,8 +62,12 @@ export class PageCheck {
     this.#clickTrial = undefined;
   }
 
+  async #newWorkspace(): Promise<Workspace> {
+    return workspaceOn(await this.start('pages', this.course.cluster), this.course.pageFolders);
+  }
+
   async #newSession(): Promise<Session> {
-    const workspace = workspaceOn(await this.start('pages', this.course.cluster));
+    const workspace = await this.#newWorkspace();
     const imitations = new Imitations(workspace.cluster, this.course.images);
     // What the cluster starts with isn't the first page's doing.
     await imitations.started();
@@ -91,7 +95,7 @@ export class PageCheck {
     this.#withFiles ??= { ...this.course, homeFiles: Object.keys(await this.course.read('files')) };
     await this.#resume(file);
     this.#session ??= await this.#newSession();
-    this.#clickTrial ??= new ClickTrial(() => this.start('pages', this.course.cluster));
+    this.#clickTrial ??= new ClickTrial(() => this.#newWorkspace());
     const player = new PagePlayer(this.#session, this.#withFiles, file);
     const verdict = await player.play();
     // The trial plays the commands as they're written, so its cluster would differ after a guess or a failure.

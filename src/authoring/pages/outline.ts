@@ -85,6 +85,6 @@ export function outlineOf(course: FolderCourse): Page[] {
     const whyWithheld = course.isEncrypted(path) ? 'encrypted in Git' : (whyAnswers(course.scan, path, bytes) ?? draft);
     const title = titleOf(path, text);
     const isUnlisted = isHousekeeping(path, title) && !course.listedPages.includes(path);
-    return { path, title, group: groups[at], text, isUnlisted, whyWithheld };
+    return { path, title, group: groups[at], text, attributes: { 'data-tabernetes-source': path }, isUnlisted, whyWithheld };
   });
 }

@@ -10,6 +10,7 @@ import { CourseSite } from '../pages/course-site.ts';
 import { outlineOf } from '../pages/outline.ts';
 import { PictureDownloads } from '../pages/remote-pictures.ts';
 import { withScenarios } from '../scenarios/publish.ts';
+import { pageFoldersOf } from '../pages/page-folders.ts';
 import { siteWithCourse, type SiteFiles } from '../site/add-course.ts';
 import { readContent } from '../site/read-content.ts';
 
@@ -35,7 +36,8 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles, 
   try {
     const course = withScenarios(await readCourse(folder, options));
     const { problems, warnings } = await readContent(course);
-    const labFiles = await siteWithCourse(site, { ...course, isPreview: true, hasPages: true });
+    const pageFolders = await pageFoldersOf(course, true);
+    const labFiles = await siteWithCourse(site, { ...course, isPreview: true, hasPages: true, pageFolders });
     const isInScenario = (path: string): boolean =>
       course.scenarios !== undefined && (path.endsWith('.json') || course.foundScenarios.owns(path));
     const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path) || isInScenario(path));

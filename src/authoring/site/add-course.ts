@@ -52,6 +52,7 @@ async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffe
     mappings,
     namedSamples,
     images: course.images,
+    pageFolders: course.pageFolders,
     scenarios: course.scenarios,
     archives,
   };

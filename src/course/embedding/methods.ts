@@ -87,14 +87,14 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
   'terminal.run': changes('string|array, object?', ({ page }, commands: string | string[], options?: Record<string, unknown>) =>
     page.runInTerminal(
       commands,
-      checkOptions({ id: 'a string', target: 'a string', guided: 'true or false', asks: 'an array of strings' }, options),
+      checkOptions({ id: 'a string', target: 'a string', guided: 'true or false', asks: 'an array of strings', page: 'a string' }, options),
     ),
   ),
   'terminal.interrupt': changes('string?', ({ page }, id?: string) => page.interruptTerminal(id)),
   'terminal.fill': changes('string, string', ({ page }, placeholder: string, value: string) => page.fillPlaceholder(placeholder, value)),
   'terminal.reportNotRun': changes('array', ({ page }, commands: string[]) => page.reportNotRun(commands)),
   'files.open': changes('string, object?', ({ page }, path: string, options?: Record<string, unknown>) =>
-    page.openFile(path, checkOptions({ text: 'a string', replaces: 'true or false' }, options)),
+    page.openFile(path, checkOptions({ text: 'a string', replaces: 'true or false', page: 'a string' }, options)),
   ),
   'scenario.open': changes('number', ({ page }, number: number) => page.scenario.open(number)),
   'scenario.verify': changes('number', ({ page }, number: number) => page.scenario.verify(number)),

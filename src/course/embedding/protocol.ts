@@ -35,12 +35,16 @@ export interface TerminalRunOptions {
   readonly guided?: boolean;
   /** The placeholders in the commands that the lab asks for when it gets to them. */
   readonly asks?: readonly string[];
+  /** The course's page that has the commands: its Markdown file's path, or its URL's path, which starts with a slash. */
+  readonly page?: string;
 }
 
 export interface OpenFileOptions {
   readonly text?: string;
   /** Lets `text` replace a file that the reader hasn't edited. */
   readonly replaces?: boolean;
+  /** The course's page that shows the file, as for `terminal.run`. */
+  readonly page?: string;
 }
 
 /** The setup of a scenario's open page and of the pages before it. */

@@ -6,7 +6,7 @@ import { create, createButton, createHost, setText, setVariables } from './eleme
 import { addFields, labelOf, type Field } from './fields.ts';
 import { isUnderway } from './frame-link.ts';
 import type { Appearance } from './appearance.ts';
-import { boxOf, wrappersOf } from './page-code.ts';
+import { boxOf, pageOf, wrappersOf } from './page-code.ts';
 import { placeBeside } from './placement.ts';
 import type { Texts } from './texts.ts';
 import type { Values } from './values.ts';
@@ -125,8 +125,9 @@ export class Control {
     if (empty) return empty.input.focus();
     dock.show(this.#button, block.kind !== 'commands');
     if (block.kind === 'url') return void dock.link.call('focus', [block.name]);
+    const page = pageOf(code);
     if (block.kind !== 'commands') {
-      const params = [block.name, { text: `${text.trimEnd()}\n`, replaces: true }];
+      const params = [block.name, { text: `${text.trimEnd()}\n`, replaces: true, page }];
       dock.link.call('files.open', params, ({ error }) => this.#setState(error ? 'failed' : undefined, error));
       return;
     }
@@ -135,7 +136,7 @@ export class Control {
     );
     const commands = block.commands.map((command) => fillPlaceholders(command.text, values));
     const asks = block.placeholders.filter((placeholder) => !values.has(placeholder));
-    this.#stop = dock.link.run(commands, { asks, target: code.dataset['tabernetesExec'] }, (state, detail) =>
+    this.#stop = dock.link.run(commands, { asks, page, target: code.dataset['tabernetesExec'] }, (state, detail) =>
       this.#setState(state, detail),
     );
   }

@@ -60,7 +60,7 @@ export class FrameLink {
   }
 
   /** Runs commands in the lab's terminal, which asks for the placeholders in `asks`. Returns a function that stops them, or removes them from the queue. */
-  run(commands: readonly string[], options: Pick<TerminalRunOptions, 'asks' | 'target'>, onState: OnState): () => void {
+  run(commands: readonly string[], options: Pick<TerminalRunOptions, 'asks' | 'target' | 'page'>, onState: OnState): () => void {
     const id = `block-${++this.#lastId}`;
     const update: OnState = (state, detail) => {
       if (this.#runs.has(id)) onState(state, detail);

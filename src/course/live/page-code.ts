@@ -15,6 +15,10 @@ export const findCode = (): HTMLElement[] =>
 /** Returns the page's content, if it belongs to a scenario. */
 export const scenarioPage = (): HTMLElement | null => document.querySelector('main[data-tabernetes-scenario]');
 
+/** Names the page that has this code, so that the lab can find its folder. */
+export const pageOf = (code: HTMLElement): string =>
+  code.closest('[data-tabernetes-source]')?.getAttribute('data-tabernetes-source') ?? location.pathname + location.hash;
+
 /** Lists the code's text nodes, with a newline wherever the markup implies one, as for `<br>` or a `<div>` per line. */
 export function codeParts(element: Element): (Text | '\n')[] {
   const parts: (Text | '\n')[] = [];

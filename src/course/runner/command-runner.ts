@@ -23,8 +23,8 @@ export interface BlockEvent {
 export interface RunnerOptions<Shell extends RunnerShell> {
   /** Returns the shell that gets the next command. */
   front(): Shell | undefined;
-  /** Enters a line at the shell's prompt, for the block with this ID. */
-  type(shell: Shell, line: string, id: string): TrackedCommand;
+  /** Enters a line at the shell's prompt, for the block with this ID. `isCd` marks a line from `CdFor`. */
+  type(shell: Shell, line: string, id: string, isCd?: boolean): TrackedCommand;
   /** Returns the line for a queued command, or undefined to hold it back. By default, a command is its own line. */
   lineOf?(command: string): string | undefined;
   /** Without it, no command waits for pods. */
@@ -56,6 +56,15 @@ export interface BlockGuide {
   onFailure(command: TrackedCommand): void;
 }
 
+/** Resolves to the `cd` to type before a line, if any. It isn't asked while the shell is on a node or in a container. */
+export type CdFor = (line: string) => Promise<string | undefined>;
+
+/** The progress of the change of directory before a block's next command. */
+type Cd =
+  | { readonly state: 'asking' | 'needless' }
+  | { readonly state: 'due'; readonly line: string }
+  | { readonly state: 'typed'; readonly command: TrackedCommand };
+
 interface Sent<Shell> {
   readonly command: TrackedCommand;
   readonly shell: Shell;
@@ -74,6 +83,8 @@ interface Block<Shell> {
   phase: 'queued' | 'preparing' | 'running';
   readonly prepare: (() => Promise<void>) | undefined;
   readonly guide: BlockGuide | undefined;
+  readonly cdFor: CdFor | undefined;
+  cd?: Cd | undefined;
   /** Whether the first waiting command is a line from the guide. */
   isCleared?: boolean;
   readonly resolve: (result: { exitCode: number | null }) => void;
@@ -135,11 +146,12 @@ export class CommandRunner<Shell extends RunnerShell> {
     id = `run-${++this.#lastId}`,
     prepare?: () => Promise<void>,
     guide?: BlockGuide,
+    cdFor?: CdFor,
   ): Promise<{ exitCode: number | null }> {
     this.#options.onBlock?.({ id, state: 'queued' });
     const phase = prepare ? 'queued' : 'running';
     return new Promise((resolve, reject) =>
-      this.#blocks.push({ id, waiting: [...commands], sent: [], phase, prepare, guide, resolve, reject }),
+      this.#blocks.push({ id, waiting: [...commands], sent: [], phase, prepare, guide, cdFor, resolve, reject }),
     );
   }
 
@@ -190,6 +202,8 @@ export class CommandRunner<Shell extends RunnerShell> {
     const front = this.#options.front();
     const seen = [front, front?.tracker?.status, front?.tracker?.current];
     this.unchangedMs = seen.every((each, at) => each === this.#seen[at]) ? this.unchangedMs + elapsedMs : 0;
+    // The answer holds for one shell, and the reader may switch tabs while a command waits for pods.
+    if (front !== this.#seen[0]) for (const block of this.#blocks) block.cd = undefined;
     this.#seen = seen;
     this.busyShell = undefined;
     this.podWaitMs = 0;
@@ -212,8 +226,35 @@ export class CommandRunner<Shell extends RunnerShell> {
     if (block.phase === 'queued') void this.#prepare(block);
     if (block.phase !== 'running' || shell.hasPendingLine || this.unchangedMs < promptSettledMs) return;
     if (block.guide && !block.isCleared) return this.#consult(block, block.guide);
+    if (status !== 'login' && !this.#isInDirectory(block, shell, line)) return;
     if (this.#podWait?.holds(line, elapsedMs, block.sent.length === 0)) this.podWaitMs = this.#podWait.startingMs;
     else this.#type(block, shell, line);
+  }
+
+  /** Takes the next step of changing directory for a line, and returns whether the line can be typed. */
+  #isInDirectory(block: Block<Shell>, shell: Shell, line: string): boolean {
+    const { cd, cdFor } = block;
+    if (!cdFor || cd?.state === 'needless') return true;
+    if (!cd) void this.#askForCd(block, cdFor(line));
+    else if (cd.state === 'due') block.cd = { state: 'typed', command: this.#options.type(shell, cd.line, block.id, true) };
+    else if (cd.state === 'typed' && !cd.command.isRunning) {
+      if (!cd.command.exitCode) return true;
+      // In another directory, the line could use another chapter's files.
+      this.#end(block, 'failed', cd.command.exitCode);
+    }
+    return false;
+  }
+
+  async #askForCd(block: Block<Shell>, answer: ReturnType<CdFor>): Promise<void> {
+    const asking: Cd = { state: 'asking' };
+    block.cd = asking;
+    try {
+      const line = await answer;
+      if (block.cd === asking) block.cd = line === undefined ? { state: 'needless' } : { state: 'due', line };
+    } catch (error) {
+      block.reject(error);
+      this.#end(block, 'failed');
+    }
   }
 
   #consult(block: Block<Shell>, guide: BlockGuide): void {
@@ -251,6 +292,7 @@ export class CommandRunner<Shell extends RunnerShell> {
   #record(block: Block<Shell>, command: TrackedCommand, shell: Shell): void {
     block.waiting.shift();
     block.isCleared = false;
+    block.cd = undefined;
     if (block.sent.length === 0) this.#options.onBlock?.({ id: block.id, state: 'running' });
     this.#latest = { command, shell, written: '', quietMs: 0 };
     block.sent.push(this.#latest);

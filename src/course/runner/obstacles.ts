@@ -1,5 +1,6 @@
 /** Tells from a command and its output why a reader's block can't simply continue, and what might help. */
 import { contextsOf, headOf, isLackingTool, splitCommands } from '#code-blocks';
+import type { PageFolder } from '#course';
 import { baseName } from '#stdlib';
 import type { TrackedCommand } from './terminal.ts';
 
@@ -17,7 +18,7 @@ export const MISSING_FILE = /the path "([^"]+)" does not exist|path "([^"]+)" no
 const INSTALLS = /(?:^|[;&] *)(?:sudo )?(?:mv|cp|install) (?:[^;&|]* )?([^\s;&|]+) +\S*\/s?bin(?:\/([\w.-]*))? *(?:$|[;&])/;
 const FOR_OTHER_SYSTEM = /https?:\S*(?:darwin|windows|arm64)/;
 
-const tailOf = ({ output }: TrackedCommand): string => output.slice(-TAIL_LENGTH);
+const tailOf = ({ output }: Pick<TrackedCommand, 'output'>): string => output.slice(-TAIL_LENGTH);
 
 /** Returns the program that a finished command needed and the lab lacks. What a container's image lacks doesn't count. */
 export function missingProgram(command: TrackedCommand): string | undefined {
@@ -52,7 +53,7 @@ export function splitAfterMissing(line: string): string[] {
 }
 
 /** Returns the relative path that a failed command didn't find. */
-export function missingFile(command: TrackedCommand): string | undefined {
+export function missingFile(command: Pick<TrackedCommand, 'line' | 'output'>): string | undefined {
   const path = MISSING_FILE.exec(tailOf(command))
     ?.slice(1)
     .find(Boolean)
@@ -83,8 +84,23 @@ export const withPod = (line: string, name: string, own: string): string =>
     word === name && !/ (-c|--container|--target)[ =]$/.test(line.slice(0, at)) ? own : word,
   );
 
-/** Returns a command that lists the files at `path` in any folder of the home directory, the newest first. `path` comes from `missingFile`. */
-export const searchForFile = (path: string): string => `cd && find . -path '*/${path}' ! -path '*/.*' -exec ls -dt {} +`;
+/**
+ * Returns the directories in which `path` exists, such as `~/day1`. `path` comes from `missingFile`, and `run` runs a command in a hidden
+ * shell. One of the lab's samples has the same name only by chance, so `sampleFolders` don't count.
+ */
+export async function directoriesWith(
+  path: string,
+  run: (line: string) => Promise<{ readonly stdout: string }>,
+  sampleFolders: readonly string[],
+): Promise<string[]> {
+  const { stdout } = await run(`cd && find . -path '*/${path}' ! -path '*/.*' | sort`);
+  const samples = sampleFolders.map((folder) => `./${baseName(folder)}/${path}`);
+  return stdout.split('\n').flatMap((file) => (file === '' || samples.includes(file) ? [] : `~${file.slice(1, -path.length - 1)}`));
+}
+
+/** Of several directories with a missing file, only the page's own is offered. Any other may have another chapter's version. */
+export const directoryToOffer = (directories: readonly string[], page: PageFolder | undefined): string | undefined =>
+  directories.length === 1 ? directories[0] : directories.find((each) => page && each === `~/${page.folder}`.replace(/\/$/, ''));
 
 /**
  * Returns the pods that may stand for `name`, the closest first: the pod of that name, and those of the controller that has generated

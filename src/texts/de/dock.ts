@@ -58,6 +58,8 @@ export const dock: Catalogue['dock'] = {
     noFile: (path) =>
       `Es gibt keine Datei ${path}. Wenn die Seite sie zeigt, klicke dort auf „Im Editor öffnen“ und wiederhole den Befehl.`,
     elsewhere: (path, directory) => `${path} liegt in ${directory}, deshalb braucht der Befehl vorher „cd ${directory}“.`,
+    inSeveral: (path, directories) =>
+      `${path} liegt in mehreren anderen Ordnern: ${directories}. Wechsle mit „cd“ in den Ordner, den diese Seite meint, und wiederhole den Befehl.`,
     changeDirectory: 'Verzeichnis wechseln und wiederholen',
   },
   kubectl: {

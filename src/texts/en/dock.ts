@@ -55,6 +55,8 @@ export const english = {
     apply: 'Apply the file and run again',
     noFile: (path: string) => `There’s no file named ${path}. If the page shows it, click Open in editor there, and run the command again.`,
     elsewhere: (path: string, directory: string) => `${path} is in ${directory}, so the command needs “cd ${directory}” first.`,
+    inSeveral: (path: string, directories: string) =>
+      `${path} is in several other folders: ${directories}. Use “cd” to change to the one that this page means, and run the command again.`,
     changeDirectory: 'Change directory and run again',
   },
   kubectl: {

@@ -2,6 +2,7 @@
  * Finds a block that works if a person types it, but not with one click on Run, which waits for pods only before some commands. It plays the
  * pages again at Run's pace, on a cluster of its own, so the first play's results stay as they are.
  */
+import type { PageFolder } from '#course';
 import type { SimulatedLab } from '#lab/simulated';
 import { isPodStarting, PodWait, type Pod } from '#runner';
 import { errorMessage } from '#stdlib';
@@ -9,7 +10,7 @@ import { listObjects } from '../cluster.ts';
 import type { FileReport } from '../report.ts';
 import type { Page } from './page.ts';
 import { pauseUntilSettled } from './pause.ts';
-import { Reader, workspaceOn, type Workspace } from './reader.ts';
+import { Reader, type Workspace } from './reader.ts';
 
 const POLL_MS = 400;
 const TOO_EARLY = 'fails if its block is run with one click, because pods are still changing: put "kubectl wait" before it';
@@ -17,7 +18,7 @@ const TOO_EARLY = 'fails if its block is run with one click, because pods are st
 /** A page after its first play. */
 export interface PlayedPage {
   readonly page: Page;
-  readonly folder: string;
+  readonly folder: PageFolder | undefined;
   readonly report: FileReport;
   /** The reader of that play. */
   readonly reader: Pick<Reader, 'passedAtOnce' | 'waitedAfter'>;
@@ -66,14 +67,14 @@ export class ClickTrial {
   #workspace: Workspace | undefined;
   #hasEnded = false;
 
-  constructor(private readonly startCluster: () => Promise<SimulatedLab>) {}
+  constructor(private readonly startWorkspace: () => Promise<Workspace>) {}
 
   async follow(played: PlayedPage): Promise<void> {
     if (this.#hasEnded) return;
     this.#behind.push(played);
     if (!hasWaitedInsideBlock(played)) return;
     try {
-      this.#workspace ??= workspaceOn(await this.startCluster());
+      this.#workspace ??= await this.startWorkspace();
       for (const each of this.#behind.splice(0)) if (!(await playByClicks(each, this.#workspace))) return this.close();
     } catch (error) {
       // The first play decides whether a page passes.

@@ -1,5 +1,4 @@
 /** Finds what a command reads and writes. */
-import { posix } from 'node:path';
 import { headOf } from '#code-blocks';
 
 /** Returns the relative paths that the first command of a line expects to exist. */
@@ -15,33 +14,11 @@ export function pathsReadBy(command: string): string[] {
   return words.filter((word, index) => isPath(word, index) && /^[\p{L}\d_.][\p{L}\d_./-]*$/u.test(word));
 }
 
-/** Returns the only folder in which all `paths` lead to some of `files`. Those in the page's folder `near` come first. */
-export function folderWithAll(paths: readonly string[], files: readonly string[], near: string): string | undefined {
-  const foldersWith = (path: string): string[] => {
-    const tail = `/${posix.normalize(path).replace(/\/$/, '')}/`;
-    return files.flatMap((file) => {
-      const at = `/${file}/`.indexOf(tail);
-      return at < 0 ? [] : `/${file}`.slice(1, Math.max(1, at));
-    });
-  };
-  const [first = [], ...others] = paths.filter((path) => !/^\.\/?$/.test(path)).map(foldersWith);
-  const found = [...new Set(first)].filter((folder) => others.every((folders) => folders.includes(folder)));
-  const nearby = found.filter((folder) => `${folder}/`.startsWith(`${near}/`));
-  const candidates = nearby.length > 0 ? nearby : found;
-  return candidates.length === 1 ? candidates[0] : undefined;
-}
-
 /** Returns the words of a command that may be paths. */
 export const wordsOf = (command: string): string[] =>
   headOf(command)
     .split(/[\s="';&|<]+/)
     .filter((word) => /^[\p{L}\d_.~][\p{L}\d_./-]*$/u.test(word));
-
-/** Whether a command reads whole folders: a build's context, a chart or a kustomization. */
-export const readsFolders = (command: string): boolean =>
-  /\b(?:docker|podman|image|buildx|kustomize) build |\bhelm (?:install|upgrade|template|lint|package) | (?:-k|kustomize) /.test(
-    headOf(command),
-  );
 
 /** Whether a command creates or changes the file with this name, or opens it in an editor. */
 export function writesFile(command: string, name: string): boolean {

@@ -1,18 +1,16 @@
 /**
- * Saves the files that a page shows, and changes to the directories that it names, so that commands find their files. It acts only when a
- * command needs a file, so that an unnamed example never ends up in a folder that the course applies as a whole.
+ * Saves the files that a page shows, so that commands find them. It acts only when a command needs a file, so that an unnamed example never
+ * ends up in a folder that the course applies as a whole.
  */
 import { posix } from 'node:path';
 import type { FileEntry } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
-import { quoteForShell } from '#shell';
+import { readsFolders } from '#runner';
 import { homeDirectory } from '#spec';
 import type { OnFinding } from '../finding.ts';
-import { pathsReadBy, readsFolders, wordsOf, writesFile } from './command-paths.ts';
+import { pathsReadBy, wordsOf, writesFile } from './command-paths.ts';
 import type { Page, PageCommand, PageFile } from './page.ts';
 import type { Terminal } from './terminal.ts';
-
-const CD_LIMIT_MS = 5_000;
 
 /** What a reader remembers from one page to the next. */
 export interface FileMemory {
@@ -25,22 +23,13 @@ export interface FileMemory {
 export class PageFiles {
   /** The texts of the files that a reader might not have saved: those that replace another, and those that no command names. */
   readonly guessed: string[] = [];
-  /** The directories that the text has named so far, the latest first. */
-  #named: string[] = [];
-  #mentionsRead = 0;
-  /** The directory that `.` in a command means, if the page's text has named a directory since the last `cd`. */
-  #impliedDirectory: string | undefined;
-  /** The shell's directory before this class changed it. `leave` returns there. */
-  #origin: string | undefined;
   readonly #used = new Set<PageFile>();
 
-  /** `folder` is the folder that contains the page, relative to the home directory. */
   constructor(
     private readonly cluster: SimulatedLab,
     private readonly terminal: Terminal,
     private readonly memory: FileMemory,
     private readonly page: Page,
-    private readonly folder: string,
     private readonly onFinding: OnFinding,
   ) {}
 
@@ -50,27 +39,6 @@ export class PageFiles {
 
   #stat(path: string): Promise<FileEntry | undefined> {
     return this.cluster.settle(this.cluster.lab.files.stat(path));
-  }
-
-  async #firstWith(directories: readonly string[], paths: readonly string[]): Promise<string | undefined> {
-    for (const directory of new Set(directories)) {
-      const entries = await Promise.all(paths.map((path) => this.#stat(posix.resolve(directory, path))));
-      if (entries.every(Boolean)) return directory;
-    }
-    return undefined;
-  }
-
-  async #readMentions(untilLine: number, roots: readonly string[]): Promise<void> {
-    const { mentions } = this.page;
-    while ((mentions[this.#mentionsRead]?.line ?? Infinity) <= untilLine) {
-      const path = mentions[this.#mentionsRead++]!.path.replace(/^~/, this.home);
-      const base = await this.#firstWith([...this.#named.slice(0, 1), ...roots], [path]);
-      const full = base && posix.resolve(base, path);
-      if (!full?.startsWith(`${this.home}/`)) continue;
-      const isDirectory = (await this.#stat(full))?.type === 'directory';
-      this.#named = [...new Set([isDirectory ? full : posix.dirname(full), ...this.#named])];
-      if (isDirectory) this.#impliedDirectory = full;
-    }
   }
 
   /** Returns the latest version of each file that the command needs and that the page has shown, by its full path. */
@@ -115,7 +83,9 @@ export class PageFiles {
     return true;
   }
 
-  async #saveNeeded(command: PageCommand, directory: string): Promise<void> {
+  /** Saves the files that a command needs, in the shell's directory. */
+  async saveNeeded(command: PageCommand): Promise<void> {
+    const directory = await this.terminal.directory();
     for (const [full, file] of this.#neededBy(command, directory)) {
       const saved = this.memory.saved.get(full);
       const isOnPage = !this.memory.shown.includes(file);
@@ -137,33 +107,11 @@ export class PageFiles {
     );
     const [folder] = pathsReadBy(text);
     if (unused.length === 0 || !folder || !isApplying(text) || this.terminal.isNested) return [];
-    const full = posix.resolve(await this.terminal.query('pwd'), folder);
+    const full = posix.resolve(await this.terminal.directory(), folder);
     if ((await this.#stat(full))?.type !== 'directory') return [];
     const missed: { file: PageFile; folder: string }[] = [];
     for (const file of unused) if (!(await this.#stat(posix.join(full, posix.basename(file.name))))) missed.push({ file, folder });
     return missed;
-  }
-
-  async #changeTo(directory: string): Promise<void> {
-    await this.terminal.run(`cd ${quoteForShell(directory)}`, CD_LIMIT_MS);
-  }
-
-  #warnAboutDirectory(directory: string, line: number): void {
-    const message = `no command changes to the directory that this one needs, so readers have to type: cd ${directory.replace(this.home, '~')}`;
-    this.onFinding({ level: 'warning', at: line, message });
-  }
-
-  /** Runs the command at `line` in a folder of the home directory, and stays there if it passes. */
-  async tryIn<Played extends { readonly result: string }>(folder: string, line: number, run: () => Promise<Played>): Promise<Played> {
-    const current = await this.terminal.query('pwd');
-    const directory = posix.join(this.home, folder);
-    await this.#changeTo(directory);
-    const played = await run();
-    if (played.result === 'passed') {
-      this.#origin ??= current;
-      this.#warnAboutDirectory(directory, line);
-    } else await this.#changeTo(current);
-    return played;
   }
 
   /** Whether a file of the page is on the workstation because a command has needed it. */
@@ -171,36 +119,8 @@ export class PageFiles {
     return this.#used.has(file);
   }
 
-  async prepare(command: PageCommand): Promise<void> {
-    const { text, line } = command;
-    const paths = pathsReadBy(text);
-    const isCd = /(?:^|[;&] ?)cd(?: |$)/.test(text);
-    const mayNeed = ({ name }: PageFile): boolean => readsFolders(text) || text.includes(posix.basename(name));
-    if (paths.length === 0 && !isCd && ![...this.memory.shown, ...this.page.sources].some(mayNeed)) return;
-    const current = await this.terminal.query('pwd');
-    const roots = [current, posix.join(this.home, this.folder), this.home];
-    await this.#readMentions(line, roots);
-    const meant = this.#impliedDirectory && paths.some((path) => /^\.\/?$/.test(path)) ? [this.#impliedDirectory] : [];
-    let directory = (await this.#firstWith([...meant, current, ...this.#named, ...roots], paths)) ?? current;
-    // A reader saves the manifest that the page shows, and doesn't look for a file of that name in a folder that a sentence mentions.
-    const shown = this.#neededBy(command, current);
-    const isShown = (path: string): boolean => this.page.manifests.includes(shown.get(posix.resolve(current, path))!);
-    if (directory !== current && !roots.includes(directory) && paths.length > 0 && paths.every(isShown)) {
-      this.guessed.push(...[...shown.values()].map((file) => file.text));
-      directory = current;
-    }
-    if (directory !== current) {
-      this.#origin ??= current;
-      await this.#changeTo(directory);
-      this.#warnAboutDirectory(directory, line);
-    }
-    if (isCd) this.#origin = this.#impliedDirectory = undefined;
-    await this.#saveNeeded(command, directory);
-  }
-
-  /** Undoes this class's directory changes, so that the next page doesn't find this page's files by accident. */
-  async leave(): Promise<void> {
+  /** Remembers the page's named files for later pages. */
+  leave(): void {
     this.memory.shown.push(...this.#shownBefore(Infinity).filter(({ isNamed }) => isNamed));
-    if (this.#origin) await this.#changeTo(this.#origin);
   }
 }

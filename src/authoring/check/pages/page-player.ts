@@ -4,20 +4,22 @@
  */
 import { posix } from 'node:path';
 import { fillPlaceholders, kindOfCommand, placeholdersIn, startsWithVariable, valuesFor } from '#code-blocks';
+import { internalsOf } from '#lab';
+import { directoriesWith, directoryToOffer, escapePath, missingFile } from '#runner';
 import type { CheckedFile } from '../check-file.ts';
 import type { Claims } from '../claims.ts';
-import { cureForFailure, cureForPod, missingAddon, missingPathIn, type CourseWithFiles } from '../find-cure.ts';
+import { cureForFailure, cureForPod, missingAddon, type CourseWithFiles } from '../find-cure.ts';
 import type { Finding } from '../finding.ts';
 import { gapsInOutput, gapText } from '../gaps.ts';
 import type { Imitations } from '../imitations.ts';
 import { emptyVerdict, errorIn, oneLine, type Remark, type Verdict } from '../verdict.ts';
-import { folderWithAll, pathsReadBy, writesFile } from './command-paths.ts';
+import { writesFile } from './command-paths.ts';
 import { mentions, type Guesses } from './guesses.ts';
 import { whyInvalid } from './manifests.ts';
 import { isForOtherSystem } from './other-systems.ts';
 import { isCopiedName, OwnValues } from './own-values.ts';
 import type { Page, PageCommand } from './page.ts';
-import { MARKED_BUT_SUCCEEDS, Reader, titleOf, type Played, type Workspace } from './reader.ts';
+import { CD_LIMIT_MS, MARKED_BUT_SUCCEEDS, Reader, titleOf, type Played, type Workspace } from './reader.ts';
 import { isClusterThere, REPAIRS_CLUSTER, type Resumer } from './resume.ts';
 import { hiddenCommands, valuesToSet, variablesIn } from './templates.ts';
 
@@ -30,6 +32,7 @@ const MANAGES_CLUSTER =
   /^(?:cat [^|;&\n]*\| *)?(?:sudo )?(?:kind (?:(?:create|delete) cluster|get clusters|version)|k3d (?:cluster (?:create|delete|list)|version))\b(?:\\\n|[^|;&\n])*(?:\n|$)/;
 const NO_CLUSTER =
   /Unable to connect to the server|connection to the server .* was refused|failed to create \w+:? Post "|cluster unreachable|kubectl: (?:line \d|cannot exec)/;
+const OTHER_DIRECTORY = 'no command changes to the directory that this one needs, so readers have to type';
 /** After this many failures in a row, waiting for a query to succeed is a waste of time. */
 const FAILURES_WITH_RETRIES = 2;
 
@@ -184,18 +187,29 @@ export class PagePlayer {
     await this.#noteFailure(command, played, mayBeOurs ? 'warning' : 'error');
   }
 
-  /** Runs a command again in the only folder of the course that has all of its files. If that fails too, the first failure counts. */
+  /** Takes the dock's offer to change directory and run a command again, as a reader would. If that fails too, the first failure counts. */
   async #retryInFolder(command: PageCommand, first: Played): Promise<Played> {
-    const missing = missingPathIn(first.output);
-    if (!missing || this.session.workspace.terminal.isNested) return first;
+    const { cluster, terminal } = this.session.workspace;
+    const missing = missingFile({ line: command.text, output: first.output });
+    if (!missing || terminal.isNested) return first;
+    // An earlier command has failed to create the file, so one that exists elsewhere is another.
     if (this.#commands.some(({ text }) => writesFile(text, posix.basename(missing)))) return first;
-    const folder = folderWithAll([missing, ...pathsReadBy(command.text)], this.course.homeFiles, this.file.folder);
-    if (folder === undefined) return first;
+    const { lab, settle } = cluster;
+    const samples = await settle(internalsOf(lab).sampleFolders());
+    const found = await settle(directoriesWith(missing, (search) => lab.run(search, { session: 'file-hints' }), samples));
+    const directory = directoryToOffer(found, this.file.folder);
+    if (directory === undefined) return first;
     const failure = this.#failure;
-    const second = await this.reader.files.tryIn(folder, command.line, () => this.reader.run(command, false));
+    const cd = `cd ${escapePath(directory)}`;
+    await terminal.run(cd, CD_LIMIT_MS);
+    this.reader.changesDirectory = false;
+    const second = await this.reader.run(command, false);
+    this.reader.changesDirectory = true;
     this.#failure = failure;
     this.hasImprovised = true;
-    return second.result === 'passed' ? second : first;
+    if (second.result !== 'passed') return first;
+    this.#report({ level: 'warning', at: command.line, message: `${OTHER_DIRECTORY}: ${cd}` });
+    return second;
   }
 
   #noteSkipped({ text, line, placeholders }: PageCommand, { reason }: Played): void {

@@ -1,6 +1,6 @@
 /**
- * Extracts a page's runnable commands and manifests, and the paths that its text mentions. It follows the rules of live.js, the script that
- * adds Run buttons to a course's pages.
+ * Extracts a page's runnable commands and manifests. It follows the rules of live.js, the script that adds Run buttons to a course's
+ * pages.
  */
 import { fileNameNear, readBlock, type Surroundings } from '#code-blocks';
 import { codeInMarkdown, type Code } from '../../pages/markdown/find-code.ts';
@@ -31,11 +31,8 @@ export interface Page {
   readonly manifests: readonly PageFile[];
   /** The other whole files, such as Dockerfiles. */
   readonly sources: readonly PageFile[];
-  /** Inline code that may be a path. */
-  readonly mentions: readonly { readonly path: string; readonly line: number }[];
 }
 
-const PATH = /^[\p{L}\d_~./-]{2,200}$/u;
 const NEARBY_LINES = 40;
 
 /** Splits lines into paragraphs and fenced blocks. */
@@ -55,7 +52,6 @@ export function readPage(markdown: string): Page {
   const blocks: CommandBlock[] = [];
   const manifests: PageFile[] = [];
   const sources: PageFile[] = [];
-  const mentions: Page['mentions'][number][] = [];
   const lines = markdown.split('\n');
   for (const code of codeInMarkdown(markdown)) {
     const { text, line, isInline, info, marker } = code;
@@ -73,7 +69,7 @@ export function readPage(markdown: string): Page {
         placeholders: block.placeholders.filter((placeholder) => command.text.includes(placeholder)),
       }));
       blocks.push({ commands, fails: marker === 'fails' });
-    } else if (isInline && PATH.test(text)) mentions.push({ path: text, line });
+    }
   }
-  return { blocks, manifests, sources, mentions };
+  return { blocks, manifests, sources };
 }

@@ -1,7 +1,9 @@
 /** Runs the commands of a page in a terminal, as a person who follows the page would. */
 import { kindOfCommand, runsUntilStopped, type CommandKind } from '#code-blocks';
+import type { PageFolder } from '#course';
 import type { SimulatedLab } from '#lab/simulated';
-import { isStrayExit } from '#runner';
+import { isStrayExit, PageDirectory, pathsIn } from '#runner';
+import { homeDirectory } from '#spec';
 import { errorMessage } from '#stdlib';
 import { Failure } from '../finding.ts';
 import { gapsInCluster, gapsInOutput, levelOfUnexpectedSuccess } from '../gaps.ts';
@@ -12,6 +14,7 @@ import { pauseUntilSettled, type Pod } from './pause.ts';
 import { Terminal, type Outcome } from './terminal.ts';
 
 const COMMAND_LIMIT_MS = 6 * 60_000;
+export const CD_LIMIT_MS = 5_000;
 const WATCH_MS = 15_000;
 const SERVER_START_MS = 3_000;
 /** The delays before each retry of a failed command. Metrics and a CronJob's first run can take a minute to appear. */
@@ -29,14 +32,16 @@ export interface Workspace {
   readonly stuckPods: Set<string>;
   readonly seenEvents: Set<string>;
   readonly files: FileMemory;
+  readonly directory: PageDirectory;
 }
 
-export const workspaceOn = (cluster: SimulatedLab): Workspace => ({
+export const workspaceOn = (cluster: SimulatedLab, pages: readonly PageFolder[] = []): Workspace => ({
   cluster,
   terminal: new Terminal(cluster),
   stuckPods: new Set(),
   seenEvents: new Set(),
   files: { saved: new Map(), shown: [] },
+  directory: new PageDirectory(pages, homeDirectory(cluster.lab.spec), cluster.lab.files),
 });
 
 const shortened = (line: string): string => (line.length > SHOWN_LENGTH ? `${line.slice(0, SHOWN_LENGTH)}…` : line);
@@ -60,6 +65,8 @@ export class Reader {
   readonly files: PageFiles;
   /** Whether a failed query is tried again. */
   retriesQueries = true;
+  /** Whether a command gets the `cd` that Run types before it. */
+  changesDirectory = true;
   readonly #passedLines = new Set<number>();
   /** The terminals that run a port-forward or a proxy, each with its output so far, which shows the port. */
   readonly #servers = new Map<Terminal, string>();
@@ -69,12 +76,12 @@ export class Reader {
   constructor(
     private readonly workspace: Workspace,
     private readonly page: Page,
-    folder: string,
+    private readonly folder: PageFolder | undefined,
     private readonly report: FileReport,
     /** Without `pauses`, the caller sets the pace. */
     private readonly options = { pauses: true },
   ) {
-    this.files = new PageFiles(workspace.cluster, workspace.terminal, workspace.files, page, folder, report.add);
+    this.files = new PageFiles(workspace.cluster, workspace.terminal, workspace.files, page, report.add);
   }
 
   /** Runs one command of a page. `fails` says that the author expects a command of its block to fail, or to leave a pod that doesn't become ready. */
@@ -102,7 +109,7 @@ export class Reader {
   async leave(): Promise<void> {
     await this.#stopServers();
     await this.workspace.terminal.returnToWorkstation();
-    await this.files.leave();
+    this.files.leave();
   }
 
   #noteMissingShell(from: number): void {
@@ -153,7 +160,9 @@ export class Reader {
     const { cluster, terminal } = this.workspace;
     const left = await terminal.leaveSessionFor(command.text);
     if (left) this.report.add({ level: 'warning', at: command.line, message: left });
-    if (!terminal.isNested) await this.files.prepare(command);
+    const failedCd = terminal.isNested || !this.changesDirectory ? undefined : await this.#changeDirectory(command);
+    if (failedCd) return failedCd;
+    if (!terminal.isNested) await this.files.saveNeeded(command);
     const limitMs = runsUntilStopped(command.text) ? WATCH_MS : COMMAND_LIMIT_MS;
     const isServer = kind === 'server' && !terminal.isNested;
     let outcome = await (isServer ? this.#startServer(command.text) : terminal.run(command.text, limitMs));
@@ -167,6 +176,16 @@ export class Reader {
     }
     await terminal.stop();
     return outcome;
+  }
+
+  /** Types the `cd` that Run would, and returns its outcome if it fails. */
+  async #changeDirectory({ text, line }: PageCommand): Promise<Outcome | undefined> {
+    const { cluster, terminal, directory } = this.workspace;
+    const cd = await cluster.settle(directory.cdFor(this.folder, pathsIn(text), await terminal.directory()));
+    if (!cd) return undefined;
+    this.report.add({ level: 'note', at: line, message: `Run types this first: ${cd}` });
+    const outcome = await terminal.run(cd, CD_LIMIT_MS);
+    return outcome.exitCode ? outcome : undefined;
   }
 
   async #startServer(text: string): Promise<Outcome> {

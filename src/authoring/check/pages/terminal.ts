@@ -5,6 +5,7 @@ import { kindOfCommand } from '#code-blocks';
 import type { TerminalSession } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { CommandRunner, isForWorkstation, type RunnerShell, type TrackedCommand } from '#runner';
+import { homeDirectory } from '#spec';
 import { waitFor } from '../cluster.ts';
 
 const SIZE = { columns: 200, rows: 50 };
@@ -155,8 +156,14 @@ export class Terminal implements RunnerShell {
     return { state: this.#isWaitingForInput ? 'waiting' : 'running', output: this.#output };
   }
 
+  /** The directory of the workstation's shell. */
+  async directory(): Promise<string> {
+    const current = this.#session && (await this.cluster.settle(this.#session.directory()));
+    return current ?? homeDirectory(this.cluster.lab.spec);
+  }
+
   /**
-   * Runs a helper command such as `pwd` and returns the one line that it prints. Preserves `$?`, and ignores the output of background jobs.
+   * Runs a helper command such as `command -v` and returns the one line that it prints. Preserves `$?`, and ignores the output of background jobs.
    */
   async query(command: string): Promise<string> {
     const { output } = await this.run(`(status=$?; echo "<<<$(${command})>>>"; exit $status) && :`, KEY_LIMIT_MS);

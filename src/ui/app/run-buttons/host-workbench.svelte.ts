@@ -12,6 +12,7 @@ import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../state/context.ts';
 import type { NamedPanel } from '../../state/parameters.ts';
 import { CommandQueue } from '../../state/terminals/command-queue.ts';
+import { KeptMove, placeOfPage } from '../../state/terminals/page-directory.ts';
 import { arePodsStarting, podWaitNotice } from '../../state/terminals/starting-pods.ts';
 import type { Shell } from '../../state/terminals/terminals.svelte.ts';
 import { notRun } from '../../state/unfinished/not-run.svelte.ts';
@@ -104,6 +105,7 @@ export function hostWorkbench(
   const { runner } = queue;
   const guidedRuns = new GuidedRuns(views, queue, { emit, reveal, showTerminal, run: (commands) => void run(commands, { guided: true }) });
   const updateNotice = podWaitNotice(lab, runner);
+  const keptMove = new KeptMove();
   const waitingForShell: (() => void)[] = [];
   let openCalls = $state(0);
   let [lastRun, lastFile]: Promise<unknown>[] = [];
@@ -140,25 +142,28 @@ export function hostWorkbench(
     if (earlierFile === lastFile) showTerminal(views);
   }
 
-  function run(given: string | readonly string[], { id, guided, asks, target }: TerminalRunOptions): ReturnType<CommandQueue['add']> {
+  function run(given: string | readonly string[], options: TerminalRunOptions): ReturnType<CommandQueue['add']> {
+    const { id, guided, asks, target, page } = options;
     requirePanel(views, 'terminal');
     if (asks && !guided) throw new Error('"asks" needs "guided"');
     const earlierFile = lastFile;
     const commands = readCommands(given);
     const before = (): Promise<void> => prepare(earlierFile);
     if (target) queue.aim(id, target);
-    const running = guided ? guidedRuns.add(commands, before, id, asks) : queue.add(commands, before, id);
+    const cdFor = placeOfPage(views, page, keptMove)?.cdFor;
+    const running = guided ? guidedRuns.add(commands, before, options, cdFor) : queue.add(commands, before, id, undefined, cdFor);
     lastRun = track(running);
     lastCall = 'run';
     showTerminal(views);
     return running;
   }
 
-  async function open(path: string, { text, replaces }: OpenFileOptions): Promise<void> {
+  async function open(path: string, { text, replaces, page }: OpenFileOptions): Promise<void> {
     const earlierRun = lastRun;
     await lastFile;
     await untilDirectoryIsKnown(views, () => new Promise((resolve) => waitingForShell.push(resolve)), earlierRun);
-    await (await loadFiles()).openHostFile(views, path, text, replaces);
+    const directory = await placeOfPage(views, page, keptMove)?.enterFor(path);
+    await (await loadFiles()).openHostFile(views, path, text, replaces, directory);
     // Don't hide a command that was sent meanwhile. If the shell is busy, the way forward is offered in the terminal.
     if (lastCall === 'run') showTerminal(views);
   }

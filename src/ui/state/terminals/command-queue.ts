@@ -1,7 +1,7 @@
 /** Runs a host page's blocks of commands in the shell that is shown, and offers a way forward when that shell is busy. */
 import { runsUntilStopped } from '#code-blocks';
 import type { TerminalRun } from '#embedding';
-import { CommandRunner, isForWorkstation, TICK_MS, type BlockGuide } from '#runner';
+import { CommandRunner, isForWorkstation, TICK_MS, type BlockGuide, type CdFor } from '#runner';
 import { readTarget } from '#scenarios';
 import { dockTexts } from '#texts/en/dock.ts';
 import { aim } from './aim.ts';
@@ -48,9 +48,15 @@ export class CommandQueue {
   }
 
   /** Queues a block of commands. `prepare` runs before the first one, and if it rejects, so does the block. */
-  add(commands: readonly string[], prepare: () => Promise<void>, id?: string, guide?: BlockGuide): Promise<{ exitCode: number | null }> {
+  add(
+    commands: readonly string[],
+    prepare: () => Promise<void>,
+    id?: string,
+    guide?: BlockGuide,
+    cdFor?: CdFor,
+  ): Promise<{ exitCode: number | null }> {
     if (this.runner.openBlocks >= BLOCKS_MAX) throw new Error(`${BLOCKS_MAX} calls of terminal.run haven't ended yet`);
-    return this.runner.add(commands, id, prepare, guide);
+    return this.runner.add(commands, id, prepare, guide, cdFor);
   }
 
   /** Names the terminal for the block that is added next, as in `T2 interrupt`. */

@@ -136,7 +136,7 @@ it('fills in values and finds files as a reader does', async () => {
       '3.md': sh('kubectl logs shop-75457966b7-742sr'),
       '4.md': `Save this as \`hello.sh\`.\n${fence('sh', '#!/bin/sh', 'echo hello')}${sh('sh hello.sh | grep hello')}`,
       '5.md': sh('kubectl create cm conf --from-file=a.txt --from-file=b.txt --from-file=key=c.txt'),
-      '6.md': sh('docker build -t app .'),
+      'app/README.md': sh('docker build -t app .'),
     },
     '--verbose',
   );
@@ -147,7 +147,7 @@ it('fills in values and finds files as a reader does', async () => {
       "3.md: not confirmed: line 4: no pod has a name like shop-75457966b7-742sr (line 4: ran with other for shop-75457966b7-742sr)",
       "4.md: all commands ran",
       "5.md: all commands ran (line 4: no command changes to the directory that this one needs, so readers have to type: cd ~/conf)",
-      "6.md: all commands ran (line 4: no command changes to the directory that this one needs, so readers have to type: cd ~/app)",
+      "app/README.md: all commands ran",
     ]
   `);
   expect(output).toMatch(/\$ kubectl exec (web-\S+) -- hostname\n {4}\1\n/);

@@ -72,6 +72,18 @@ test.each([
   expect(typed).toEqual([{ line, atMs: waits ? 90_000 : 0 }]);
 });
 
+test.each([
+  ['comes first', 'ready', 0, ['cd ~/a', 'ls', 'pwd'], 'done'],
+  ['ends its block if it fails', 'ready', 1, ['cd ~/a'], 'failed'],
+  ["isn't typed on a node", 'login', 0, ['ls', 'pwd'], 'done'],
+] as const)("a page's cd %s", async (_, status, exitCode, expected, state) => {
+  const shell: RunnerShell = { tracker: { status }, hasPendingLine: false, send: vi.fn(), interrupt: vi.fn() };
+  const { runner, states, pass, lines } = openRunner({ front: () => shell }, (line) => (line.startsWith('cd') ? { exitCode } : {}));
+  void runner.add(['ls', 'pwd'], 'a', undefined, undefined, async () => (lines().length === 0 ? 'cd ~/a' : undefined));
+  for (let ticks = 0; ticks < 20; ticks++) await Promise.resolve(pass(TICK_MS));
+  expect([lines(), states.at(-1)]).toEqual([expected, state]);
+});
+
 test.each<[string, Pod, number, boolean]>([
   ['pending', podWith({ phase: 'Pending' }), 89_000, true],
   ['pending for long', podWith({ phase: 'Pending' }), 90_000, false],

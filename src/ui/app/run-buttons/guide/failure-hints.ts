@@ -1,7 +1,18 @@
 /** Offers a way forward when a reader's command didn't find a file, a pod or another object. */
+import type { PageFolder } from '#course';
 import { internalsOf } from '#lab';
-import { definesObject, missingFile, missingObject, missingPod, podsLike, searchForFile, withPod, type TrackedCommand } from '#runner';
-import { baseName } from '#stdlib';
+import {
+  definesObject,
+  directoriesWith,
+  directoryToOffer,
+  escapePath,
+  missingFile,
+  missingObject,
+  missingPod,
+  podsLike,
+  withPod,
+  type TrackedCommand,
+} from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../../state/context.ts';
 
@@ -10,19 +21,19 @@ export interface Hint {
   readonly action?: { label(): string; readonly commands: readonly string[] };
 }
 
-const escaped = (path: string): string => path.replace(/[^\p{L}\d_~./-]/gu, '\\$&');
+/** The most directories that a hint names. */
+const DIRECTORIES_SHOWN = 3;
 
-/**
- * Returns the directory in which `path` exists, as it's typed. If there are several, it's the one where that changed last. One of the lab's
- * samples has the same name only by chance.
- */
-async function directoryWith({ lab: { lab } }: Views, path: string): Promise<string | undefined> {
+async function hintForFile({ lab: { lab } }: Views, line: string, path: string, page: PageFolder | undefined): Promise<Hint | undefined> {
   if (!lab) return undefined;
-  const { stdout } = await lab.run(searchForFile(path), { session: 'file-hints' });
-  if (stdout === '') return undefined;
-  const samples = (await internalsOf(lab).sampleFolders()).map((folder) => `./${baseName(folder)}/${path}`);
-  const found = stdout.split('\n').find((file) => !samples.includes(file));
-  return found ? `~${found.slice(1, -path.length - 1)}` : undefined;
+  const texts = () => dockTexts().hints;
+  const found = await directoriesWith(path, (search) => lab.run(search, { session: 'file-hints' }), await internalsOf(lab).sampleFolders());
+  if (found.length === 0) return /\.\w+$|Dockerfile$/.test(path) ? { message: () => texts().noFile(path) } : undefined;
+  const directory = directoryToOffer(found, page);
+  const shown = [...found.slice(0, DIRECTORIES_SHOWN), ...(found.length > DIRECTORIES_SHOWN ? ['…'] : [])].join(', ');
+  if (!directory) return { message: () => texts().inSeveral(path, shown) };
+  const commands = [`cd ${escapePath(directory)}`, line];
+  return { message: () => texts().elsewhere(path, directory), action: { label: () => texts().changeDirectory, commands } };
 }
 
 /** Pages often show a manifest, and leave it to the reader to apply it. */
@@ -33,12 +44,12 @@ async function hintToApply(views: Views, command: TrackedCommand): Promise<Hint 
   const tab = openFilesOf(views).tabs.findLast(({ machine, text }) => machine === undefined && definesObject(text, object));
   if (!tab) return undefined;
   const namespace = / (?:-n|--namespace)[ =]\w[\w-]*/.exec(command.line.split(' -- ')[0]!)?.[0] ?? '';
-  const commands = [`kubectl apply -f ${escaped(tab.path.replace(`${tab.place.home}/`, '~/'))}${namespace}`, command.line];
+  const commands = [`kubectl apply -f ${escapePath(tab.path.replace(`${tab.place.home}/`, '~/'))}${namespace}`, command.line];
   const texts = () => dockTexts().hints;
   return { message: () => texts().notApplied(object.name, tab.name), action: { label: () => texts().apply, commands } };
 }
 
-export async function hintFor(views: Views, command: TrackedCommand): Promise<Hint | undefined> {
+export async function hintFor(views: Views, command: TrackedCommand, page?: PageFolder): Promise<Hint | undefined> {
   const texts = () => dockTexts().hints;
   const pod = missingPod(command);
   const pods = views.lab.pods.all.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : metadata));
@@ -49,9 +60,5 @@ export async function hintFor(views: Views, command: TrackedCommand): Promise<Hi
   }
   if (command.login) return undefined;
   const path = missingFile(command);
-  if (!path) return hintToApply(views, command);
-  const directory = await directoryWith(views, path);
-  if (!directory) return /\.\w+$|Dockerfile$/.test(path) ? { message: () => texts().noFile(path) } : undefined;
-  const commands = [`cd ${escaped(directory)}`, command.line];
-  return { message: () => texts().elsewhere(path, directory), action: { label: () => texts().changeDirectory, commands } };
+  return path ? hintForFile(views, command.line, path, page) : hintToApply(views, command);
 }

@@ -1,10 +1,11 @@
 /** Runs the blocks that a reader has clicked, and connects their questions and hints to the page. */
-import type { Emit } from '#embedding';
+import type { Emit, TerminalRunOptions } from '#embedding';
 import { succeedsWithin } from '#loader';
-import { splitAfterMissing, type TrackedCommand } from '#runner';
+import { splitAfterMissing, type CdFor, type TrackedCommand } from '#runner';
 import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
 import type { CommandQueue } from '../../../state/terminals/command-queue.ts';
+import { coursePage } from '../../../state/terminals/page-directory.ts';
 import type { BlockQuestion } from '../../../state/terminals/terminals.svelte.ts';
 import { ReaderGuide } from './block-guide.ts';
 import { hintFor } from './failure-hints.ts';
@@ -36,8 +37,8 @@ export class GuidedRuns {
   add(
     commands: readonly string[],
     prepare: () => Promise<void>,
-    id = `guided-${++this.#lastId}`,
-    asks: readonly string[] = [],
+    { id = `guided-${++this.#lastId}`, asks = [], page }: TerminalRunOptions,
+    cdFor: CdFor | undefined,
   ): ReturnType<CommandQueue['add']> {
     this.#withdrawHint?.();
     const guide: ReaderGuide = new ReaderGuide({
@@ -49,9 +50,9 @@ export class GuidedRuns {
       readAddresses: () => this.#readAddresses(),
       onLine: (line) => freePortsFor(line, this.views.terminals),
       onValue: (placeholder, value) => this.host.emit('value', { placeholder, value }),
-      onFailure: (command) => void ignoreFailure(this.#offerHint(command), "the terminal shows the command's own error"),
+      onFailure: (command) => void ignoreFailure(this.#offerHint(command, page), "the terminal shows the command's own error"),
     });
-    const running = this.queue.add(commands.flatMap(splitAfterMissing), prepare, id, guide);
+    const running = this.queue.add(commands.flatMap(splitAfterMissing), prepare, id, guide, cdFor);
     this.#guides.set(guide, id);
     return running.finally(() => {
       this.#guides.delete(guide);
@@ -87,8 +88,8 @@ export class GuidedRuns {
     return (await succeedsWithin(reading, ADDRESSES_LIMIT_MS)) ? reading : undefined;
   }
 
-  async #offerHint(command: TrackedCommand): Promise<void> {
-    const hint = await hintFor(this.views, command);
+  async #offerHint(command: TrackedCommand, page: string | undefined): Promise<void> {
+    const hint = await hintFor(this.views, command, coursePage(page));
     if (!hint) return;
     const { notices } = this.views.lab;
     const { message, action } = hint;

@@ -15,8 +15,10 @@ import {
 } from '#lessons';
 import { CommandRunner, TICK_MS } from '#runner';
 import { dockTexts } from '#texts/en/dock.ts';
+import { reasonOf } from '#texts/reason-of.ts';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import { placeOfLesson } from '../../../state/terminals/page-directory.ts';
 import { arePodsStarting } from '../../../state/terminals/starting-pods.ts';
 import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 import { every } from '../../../state/updates/every.ts';
@@ -96,10 +98,10 @@ export class CommandRuns {
     this.#step = step;
     this.#runner = new CommandRunner({
       front: () => views.terminals.front,
-      type: (shell, line, key) => {
+      type: (shell, line, key, isCd) => {
         step.showOutput();
         const command = shell.run(line)!;
-        this.#recordRun(key, command);
+        if (!isCd) this.#recordRun(key, command);
         return command;
       },
       lineOf: (key) => (this.#ownObstacleOf(key) ? undefined : this.#lineOf(key)),
@@ -188,7 +190,10 @@ export class CommandRuns {
     if (this.#queue.length === 0) this.#waitingSinceMs = this.#nowMs;
     const held = this.#heldAfter(key);
     this.#dequeue(held);
-    for (const each of [key, ...held]) if (!this.isBusy(each)) void this.#runner.add([each], each);
+    const cdFor = placeOfLesson(this.#views)?.cdFor;
+    const showFailure = (error: unknown): void => this.#views.lab.notify(() => reasonOf(error), 'bad');
+    for (const each of [key, ...held])
+      if (!this.isBusy(each)) this.#runner.add([each], each, undefined, undefined, cdFor).catch(showFailure);
     this.#followRunner();
   }
 

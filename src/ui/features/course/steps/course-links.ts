@@ -5,6 +5,7 @@ import type { Views } from '../../../state/context.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { openTask } from '../../../state/course/open-task.ts';
 import { pageCourse } from '../../../state/page-course.ts';
+import { placeOfLesson } from '../../../state/terminals/page-directory.ts';
 
 /** Whether a URL points to localhost, which in a lesson means the lab's workstation and not the learner's own computer. */
 export const isLocalUrl = (url: string): boolean =>
@@ -12,7 +13,8 @@ export const isLocalUrl = (url: string): boolean =>
 
 async function showFile(views: Views, path: string, text?: string): Promise<void> {
   await views.lab.lab?.ready;
-  await (await import('../../workbench/workspace/host-files.ts')).openHostFile(views, path, text);
+  const directory = text === undefined ? undefined : await placeOfLesson(views)?.enterFor(path);
+  await (await import('../../workbench/workspace/host-files.ts')).openHostFile(views, path, text, false, directory);
 }
 
 async function openPage(views: Views, id: string): Promise<void> {

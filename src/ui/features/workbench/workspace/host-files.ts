@@ -20,12 +20,18 @@ function within(directory: string, path: string): string {
 }
 
 /** Returns the path to open, and creates the file if it's new. */
-async function provideFile({ lab, terminals }: Views, given: string, text: string | undefined, isFromPage: boolean): Promise<string> {
+async function provideFile(
+  { lab, terminals }: Views,
+  given: string,
+  text: string | undefined,
+  isFromPage: boolean,
+  start?: string,
+): Promise<string> {
   if (!lab.lab) throw new Error(lab.problem);
   const { files } = lab.lab;
   let path = given;
   if (!/^~?\//.test(given)) {
-    const directory = (await terminals.front?.directory()) ?? homeDirectory(lab.spec);
+    const directory = start ?? (await terminals.front?.directory()) ?? homeDirectory(lab.spec);
     path = isFromPage ? within(directory, given) : `${directory}/${given}`;
   }
   if (text === undefined || (await files.stat(path))) return path;
@@ -67,13 +73,22 @@ async function reopenDrafts(views: Views): Promise<void> {
   if (drafts.length > 0 && !views.learning.attempt && !views.storage.isInMemory) await openFilesOf(views).reopen([], drafts, false);
 }
 
-/** With `replaces`, `text` replaces a file that the reader hasn't edited. Otherwise a notice offers that. */
-export async function openHostFile(views: Views, path: string, text: string | undefined, replaces = false): Promise<void> {
+/**
+ * With `replaces`, `text` replaces a file that the reader hasn't edited. Otherwise a notice offers that. A relative path starts at
+ * `directory`, or else at the shell's.
+ */
+export async function openHostFile(
+  views: Views,
+  path: string,
+  text: string | undefined,
+  replaces = false,
+  directory?: string,
+): Promise<void> {
   if (text !== undefined && text.length > TEXT_LENGTH_MAX) throw new Error(`the text has more than ${TEXT_LENGTH_MAX} characters`);
   const editor = openFilesOf(views);
   withdrawOffer?.();
   if (replaces) await views.recovered.load().then(() => reopenDrafts(views));
-  const provided = await provideFile(views, path, text, replaces);
+  const provided = await provideFile(views, path, text, replaces, directory);
   await editor.open(provided);
   if (views.learning.session) editor.reveal();
   else showEditor(views);
