@@ -29,7 +29,7 @@ export interface PageFolder {
   readonly path: string;
   /** Its folder, relative to the home directory. */
   readonly folder: string;
-  /** The paths that its commands name and that exist in that folder. It's empty if the page changes directory itself. */
+  /** The paths that its commands name and that exist in that folder. It's empty if a `cd` of the page may lead elsewhere. */
   readonly files: readonly string[];
   /** The operand of its first `cd` on the workstation. */
   readonly cd?: string;

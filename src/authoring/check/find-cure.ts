@@ -24,7 +24,7 @@ const OTHER_SOFTWARE =
   /[/.](?:argoproj|istio|cert-manager|jetstack|linkerd|fluxcd|knative|tektoncd|tekton-releases|kedacore|kyverno|open-policy-agent|crossplane|prometheus-operator|prometheus-community|longhorn|rook|cilium|projectcalico|strimzi|external-secrets)[/.]/i;
 
 /** Returns the path that a failed command didn't find. */
-const missingPathIn = (output: string): string | undefined => MISSING_FILE.exec(output)?.slice(1).find(Boolean);
+export const missingPathIn = (output: string): string | undefined => MISSING_FILE.exec(output)?.slice(1).find(Boolean);
 
 export function cureForUrl(command: string, url: string): Cure | undefined {
   if (OTHER_SOFTWARE.test(url)) return undefined;

@@ -60,8 +60,9 @@ export class PageDirectory {
     if (!page) return origin;
     const { home } = this;
     // A course has no reason to leave the home directory upward, so such a page starts where the previous one ran.
-    if (page.cd !== undefined) return page.cd.startsWith('..') && origin === home ? current : origin;
+    if (page.cd !== undefined && page.files.length === 0) return page.cd.startsWith('..') && origin === home ? current : origin;
     const own = this.#folderOf(page);
+    if (page.cd !== undefined && isAtOrIn(current, own)) return current;
     if (page.files.length === 0 && current !== own) return origin;
     if (origin === own || this.#isOtherChapter(origin, own)) return own;
     if (page.followsCd && origin !== home && (await this.#found(origin, page.files)).every(Boolean)) return origin;
@@ -74,7 +75,7 @@ export class PageDirectory {
     const { home } = this;
     const from = this.#originOf(current);
     const to = await this.directoryFor(page, paths, current);
-    this.memory.move = to === from || page?.cd !== undefined ? undefined : { from, to };
+    this.memory.move = to === from || (page?.cd !== undefined && page.files.length === 0) ? undefined : { from, to };
     return to === current ? undefined : `cd ${escapePath(isAtOrIn(to, home) ? `~${to.slice(home.length)}` : to)}`;
   }
 

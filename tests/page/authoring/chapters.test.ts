@@ -1,10 +1,10 @@
 /** A reader clicks through a course that has a folder per chapter, each with a manifest of the same name. */
 // @covers src/course/runner/page-directory.ts
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { main } from '../../../src/command/main.mjs';
 import { serveFolder } from '../../../src/command/serve/static-server.mjs';
 import { folderWith, writeFiles } from '../../unit/authoring/course-folder.ts';
-import { tabernetes } from '../../unit/command/tabernetes.ts';
 import { createProfile } from '../chromium.ts';
 import { STORY } from '../story.ts';
 
@@ -25,7 +25,8 @@ test('Run works in the folder that each page means', STORY, async () => {
     '5/README.md': `# Five${sh(APPLY)}`,
   });
   const out = join(folder, 'out');
-  expect(await tabernetes('build', folder, '--pages', '--out', out)).toMatch(/^0/);
+  const lab = { site: resolve(process.env['LAB_DIST'] ?? 'dist'), singleFile: async () => '' };
+  expect(await main(['build', folder, '--pages', '--out', out], lab)).toBe(0);
   const ownPage = `<script src="/tabernetes/live.js" defer></script><pre><code class="language-sh">${APPLY}</code></pre>`;
   writeFiles(out, { 'own/5/index.html': ownPage, 'own/other.html': ownPage });
   const server = await serveFolder({ folder: out });

@@ -50,6 +50,19 @@ test("a page's own cd works after a chapter, even into that chapter's folder", a
   expect(await follow(files, [inA, ['a/more.md', 'cd a'], ['a/more.md', APPLY], inB])).toEqual(['~/a', '~/a', '~/b c']);
 });
 
+test('chapters that change into a subfolder start in their own', async () => {
+  const commands = [APPLY, 'cd done', APPLY];
+  const files = {
+    ...CHAPTERS,
+    'a/README.md': sh(...commands),
+    'b c/README.md': sh(...commands),
+    'a/done/app.yaml': '',
+    'b c/done/app.yaml': '',
+  };
+  const clicks = ['a/README.md', 'b c/README.md'].flatMap((page) => commands.map((command) => [page, command] as const));
+  expect(await follow(files, clicks)).toEqual(['~/a', '~/a/done', '~/b c', '~/b c/done']);
+});
+
 test('a page that leaves the previous chapter with cd .. starts there', async () => {
   const files = { ...CHAPTERS, 'c/README.md': sh('cd ../c', APPLY), 'c/app.yaml': '' };
   expect(await follow(files, [inA, ['c/README.md', 'cd ../c'], ['c/README.md', APPLY]])).toEqual(['~/a', '~/c']);
@@ -83,7 +96,15 @@ test.each<[string[], string[]]>([
   [['kubectl get chart', 'kubectl logs -f chart', 'kubectl exec web -- cat app.yaml'], []],
   [['kubectl get pod web -o yaml > app.yaml', APPLY], []],
   [[APPLY, 'mkdir x && cd x'], []],
-  [[APPLY, 'pushd chart'], []],
+  [[APPLY, 'pushd /tmp', 'ls'], []],
+  [['cd a', APPLY], []],
+  [['cd', APPLY], []],
+  [
+    [APPLY, 'cd chart/', 'cat Chart.yaml', 'cd ..'],
+    ['app.yaml', 'chart'],
+  ],
+  [[APPLY, 'cd ..'], ['app.yaml']],
+  [['kubectl run -it box --image=busybox', 'cd /etc', APPLY], ['app.yaml']],
   [[APPLY, '(cd chart && ls)', 'kubectl exec web -- sh -c "cd /etc; ls"', 'cdk list'], ['app.yaml']],
   [['ssh worker-1', 'cd /etc', 'cat chart/Chart.yaml', 'exit', APPLY], ['app.yaml']],
 ])('the commands %j use %j beside their page', async (commands, files) => {

@@ -9,8 +9,9 @@ it('plays pages in a terminal, on one cluster', async () => {
         sh('POD=web', 'kubectl run web --image=nginx', 'kubectl exec -it web -- sh', 'echo "in $(hostname)!x"', 'exit'),
         sh('kubectl get pods -w', 'kubectl port-forward $POD 8080:80', 'kubectl port-forward pod/web 8080:80', 'curl -s localhost:8080'),
         sh('kubectl run -it --rm box --image=busybox -- sh', 'echo "in $(hostname)"', 'kubectl get pod web'),
+        sh('cat a.yaml'),
         fence('yaml', configMap('example')),
-        sh('kubectl apply -f a.yaml', 'kubectl apply -f .'),
+        sh('kubectl apply -f .'),
         'That applied the folder.\n\n',
         'Save this as `mine.yaml`.',
         fence('yaml', configMap('b')),
@@ -25,7 +26,7 @@ it('plays pages in a terminal, on one cluster', async () => {
   expect(findings).toMatchInlineSnapshot(`
     [
       "kubectl get pod web ⇒ warning: the open session has no kubectl, so readers have to exit it first",
-      "kubectl apply -f a.yaml ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
+      "cat a.yaml ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
     ]
   `);
   for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 20 commands: 0 errors'])
