@@ -12,7 +12,7 @@ import { dockTexts } from '#texts/en/dock.ts';
 import type { Views } from '../../state/context.ts';
 import type { NamedPanel } from '../../state/parameters.ts';
 import { CommandQueue } from '../../state/terminals/command-queue.ts';
-import { KeptMove, placeOfPage } from '../../state/terminals/page-directory.ts';
+import { KeptMove, placeOfPage } from '../../state/page-directory.ts';
 import { arePodsStarting, podWaitNotice } from '../../state/terminals/starting-pods.ts';
 import type { Shell } from '../../state/terminals/terminals.svelte.ts';
 import { notRun } from '../../state/unfinished/not-run.svelte.ts';

@@ -5,7 +5,7 @@ import { splitAfterMissing, type CdFor, type TrackedCommand } from '#runner';
 import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
 import type { CommandQueue } from '../../../state/terminals/command-queue.ts';
-import { coursePage } from '../../../state/terminals/page-directory.ts';
+import { coursePage } from '../../../state/page-directory.ts';
 import type { BlockQuestion } from '../../../state/terminals/terminals.svelte.ts';
 import { ReaderGuide } from './block-guide.ts';
 import { hintFor } from './failure-hints.ts';

@@ -18,7 +18,7 @@ import { dockTexts } from '#texts/en/dock.ts';
 import { reasonOf } from '#texts/reason-of.ts';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import { placeOfLesson } from '../../../state/terminals/page-directory.ts';
+import { placeOfLesson } from '../../../state/page-directory.ts';
 import { arePodsStarting } from '../../../state/terminals/starting-pods.ts';
 import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 import { every } from '../../../state/updates/every.ts';

@@ -5,7 +5,7 @@ import type { Views } from '../../../state/context.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { openTask } from '../../../state/course/open-task.ts';
 import { pageCourse } from '../../../state/page-course.ts';
-import { placeOfLesson } from '../../../state/terminals/page-directory.ts';
+import { placeOfLesson } from '../../../state/page-directory.ts';
 
 /** Whether a URL points to localhost, which in a lesson means the lab's workstation and not the learner's own computer. */
 export const isLocalUrl = (url: string): boolean =>

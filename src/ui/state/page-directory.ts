@@ -2,9 +2,9 @@
 import type { PageFolder } from '#course';
 import { findPage, PageDirectory, pathsIn, type CdFor, type Move } from '#runner';
 import { homeDirectory } from '#spec';
-import type { Views } from '../context.ts';
-import { defaultCluster, pageCourse, playsScenario } from '../page-course.ts';
-import { keepChoice, keptText } from '../preferences/kept-choices.ts';
+import type { Views } from './context.ts';
+import { defaultCluster, pageCourse, playsScenario } from './page-course.ts';
+import { keepChoice, keptText } from './preferences/kept-choices.ts';
 
 /** A scenario's cluster doesn't have the course's files. */
 const coursePages = (): readonly PageFolder[] => (playsScenario() ? [] : (pageCourse()?.pageFolders ?? []));
