@@ -40,7 +40,7 @@ const movesInLessons = new WeakMap<object, { move?: Move | undefined }>();
 
 /** Only ordinary Markdown runs in its folder. A lesson's setup, checks and solutions start in the home directory, so its commands do too. */
 export function placeOfLesson(views: Views): PagePlace | undefined {
-  const { session } = views.learning;
+  const session = views.learning.lesson?.session;
   if (!session?.lesson.isPage) return undefined;
   if (!movesInLessons.has(session)) movesInLessons.set(session, {});
   return placeOfPage(views, session.lesson.id, movesInLessons.get(session)!);

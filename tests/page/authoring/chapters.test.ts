@@ -73,10 +73,11 @@ test('Run works in the folder that each page means', STORY, async () => {
   await page.goto(`${server.url}own/5/`);
   await run(APPLY);
   await shows('configmap/five created');
+  await page.goto(`${server.url}own/other.html`);
+  await shows('student@workstation');
   await dock.locator('.xterm').click();
   await page.keyboard.type('cd /tmp; echo at-$PWD\n');
   await shows('at-/tmp');
-  await page.goto(`${server.url}own/other.html`);
   await run(APPLY);
   await dock.getByText('app.yaml is in several other folders').first().waitFor();
   expect(await dock.getByRole('button', { name: 'Change directory' }).count()).toBe(0);
