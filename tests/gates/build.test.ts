@@ -80,7 +80,7 @@ describe('a build', () => {
   const faults: readonly (readonly [file: string, text: string, what: string])[] = [
     ['.unfinished', '', 'no whole build'],
     ['live.js', Array.from({ length: 9_000 }, (_, index) => index ** 3).join(), 'over its budget'],
-    ['tabernetes-lab.js', ';'.repeat(9_000), 'over its budget'],
+    ['tabernetes-lab.js', ';'.repeat(11_000), 'over its budget'],
     ['page/a.wasm', '', 'is WebAssembly'],
     ['page/late-12345678.js', 'WebAssembly.instantiate(bytes)', 'uses WebAssembly'],
     ['workers/shared/c-12345678.js', 'export const c=()=>import.meta.url;', 'relies on import.meta'],

@@ -69,6 +69,5 @@ export function writtenMessages(): FlatTexts {
     'story.sentences.returns': select(0, losses, (loss) => story.sentences.returns(loss, '{1}')),
     'topology.even':
       '{0} etcd members tolerate {1} {1, plural, one {failure} other {failures}}, the same as one member fewer, because their quorum is {2}. The extra member only adds a machine that can fail.',
-    'teach.class.combine': 'Combine files with the same name, and keep the best results: {0}',
   };
 }

@@ -12,13 +12,13 @@ export class OutputBuffer {
   readonly #collected: { readonly fd: Fd; text: string }[] = [];
   #length = 0;
   #sending: Promise<void> | undefined;
-  #failure: Promise<void> | undefined;
+  #failure: Error | undefined;
 
   constructor(private readonly send: (fd: Fd, text: string) => Promise<void>) {}
 
   /** Resolves when more may be written. Once a delivery has failed, every write rejects with its error. */
   write(fd: Fd, text: string): Promise<void> {
-    if (this.#failure) return this.#failure;
+    if (this.#failure) return Promise.reject(this.#failure);
     const last = this.#collected.at(-1);
     if (last?.fd === fd) last.text += text;
     else this.#collected.push({ fd, text });
@@ -37,10 +37,10 @@ export class OutputBuffer {
 
   #sendCollected(): Promise<void> {
     this.#length = 0;
-    const sent = Promise.all(this.#collected.splice(0).map(({ fd, text }) => this.send(fd, text))).then(() => undefined);
+    const sent = Promise.all(this.#collected.splice(0).map(({ fd, text }) => this.send(fd, text)));
     return sent.then(
       () => void (this.#sending = this.#collected.length > 0 ? this.#sendCollected() : undefined),
-      () => void (this.#failure = sent),
+      (error: unknown) => void (this.#failure = error as Error),
     );
   }
 }

@@ -53,6 +53,8 @@ export class AwkIo {
   private readonly outputs = new Map<string, Stream<ByteWriter>>();
   private readonly inputs = new Map<string, Stream<RecordReader>>();
   private current: RecordReader | undefined;
+  /** Starting a process is far more work than a statement, so it doesn't get a filter's allowance. */
+  private readonly commandPace: Pace;
   private nextArgument = 1;
   private hasOpenedInput = false;
 
@@ -62,6 +64,7 @@ export class AwkIo {
     private readonly state: AwkState,
   ) {
     this.pace = createPace(process, FILTER_BUSY_AFTER_TURNS);
+    this.commandPace = createPace(process);
     this.random = process.random;
   }
 
@@ -78,7 +81,7 @@ export class AwkIo {
 
   async runCommand(command: string, streams: ChildOptions = {}): Promise<number> {
     // Charge the time for starting two processes: the shell and its command.
-    await this.pace.spend(2 * UNITS_PER_PROCESS);
+    await this.commandPace.spend(2 * UNITS_PER_PROCESS);
     return runProgram(this.process, this.programs, ['sh', '-c', fromByteString(command)], { ...streams, isOneOfMany: true });
   }
 
