@@ -181,22 +181,39 @@ export class Uses {
       if (this.scan.files.has(each)) reading.uses.push({ path: each, kind: 'part' });
   }
 
+  /** Returns the folders in which a file's commands may start, the likeliest first. A lesson or task starts at home. */
+  #startsOf(path: string): string[] {
+    const own = posix.dirname(path);
+    const isInHome = !posix.relative(this.homes[0]!, own).startsWith('..');
+    return isInHome && !this.isLessonOrTask(path) ? [own, ...this.homes] : [...this.homes, own];
+  }
+
+  /** Several folders may have a file of one name, so a word means only the one in the likeliest folder. */
   #readCommands(path: string, lines: readonly string[], { uses, entered, unresolved }: Reading): void {
-    const starts = [posix.dirname(path), ...this.homes];
+    const starts = this.#startsOf(path);
     let folders = starts;
+    /** Where a pattern may match. After a `cd`, that's only its target, which may be a folder that the reader has created. */
+    let current = starts;
     for (const command of lines.flatMap(localCommandsIn)) {
-      const target = /^[\s'"-]*cd +["']?([^\s"']+)/.exec(command)?.[1]?.replace(/^~\/?/, '');
-      if (target !== undefined) {
-        const moved = [...folders.map((each) => posix.join(each, target, '.')), ...this.#afterRepository(target)];
+      const operand = /^[\s'"-]*cd +["']?([^\s"']+)/.exec(command)?.[1];
+      if (operand !== undefined) {
+        const target = operand.replace(/^~\/?/, '');
+        const from = target === operand ? folders : this.homes;
+        const moved = [...from.map((each) => posix.join(each, target, '.')), ...this.#afterRepository(target)];
         const existing = moved.map((each) => each.replace(/\/$/, '')).filter((each) => this.#below.has(each));
-        entered.push(...existing.slice(0, 1));
-        folders = [...new Set([...existing.slice(0, 1), ...starts])];
+        current = existing.slice(0, 1);
+        entered.push(...current);
+        folders = [...new Set([...current, ...starts])];
         continue;
       }
-      for (const pattern of patternsIn(readingPartOf(command))) {
-        // A pattern matches in many folders, so only the likeliest one counts.
-        const found = folders.map((each) => this.#filesAt(each, pattern)).filter(({ length }) => length > 0);
-        const meant = [...(pattern.includes('*') ? (found[0] ?? []) : found.flat()), ...this.#inRepository(pattern)];
+      const patterns = patternsIn(readingPartOf(command));
+      const hasFiles = (folder: string): boolean => patterns.some((pattern) => this.#filesAt(folder, pattern).length > 0);
+      const forPatterns = current.filter(hasFiles).slice(0, 1);
+      for (const pattern of patterns) {
+        const isFromHome = command.includes(`~/${pattern.split('/')[0]}`);
+        const places = isFromHome ? this.homes : pattern.includes('*') ? forPatterns : folders;
+        const found = places.map((each) => this.#filesAt(each, pattern)).find(({ length }) => length > 0);
+        const meant = [...(found ?? []), ...this.#inRepository(pattern)];
         if (meant.length === 0) unresolved.push(pattern);
         for (const each of meant) uses.push({ path: each, kind: 'command' });
       }
@@ -228,7 +245,7 @@ export class Uses {
       .slice(0, 1);
   }
 
-  /** Returns the files that a path or pattern names in a folder. A pattern never stands for a page. */
+  /** Returns the files that a path or pattern names in a folder. A pattern stands for no page, except HTML, which pods often serve. */
   #filesAt(folder: string, pattern: string): string[] {
     const whole = posix.join(folder, pattern);
     if (pattern.startsWith('/')) return [];
@@ -244,7 +261,8 @@ export class Uses {
         .join('/') || '.';
     return (this.#below.get(fixed) ?? []).filter((path) => {
       const names = path.split('/');
-      return (parts.includes('**') || names.length === parts.length) && !isPage(path) && matchesPathOrParent(parts, names, matchesName);
+      const isData = !isPage(path) || /\.html?$/i.test(path);
+      return (parts.includes('**') || names.length === parts.length) && isData && matchesPathOrParent(parts, names, matchesName);
     });
   }
 }

@@ -153,6 +153,21 @@ test.each<[string, string, Files?]>([
   expect(await publishedIn(folderWith({ ...AROUND, 'README.md': sh(commands), ...files }))).toBe(paths),
 );
 
+test.each([
+  ['kubectl apply -f app.yaml', 'one/app.yaml'],
+  ['kubectl apply -f top.yaml', 'top.yaml'],
+  ['kubectl apply -f ~/app.yaml', 'app.yaml'],
+  ['cd ~\nkubectl apply -f app.yaml', 'app.yaml'],
+  ['cd more\nkubectl apply -f app.yaml', 'one/more/app.yaml'],
+  ['kubectl apply -f .', 'one/app.yaml'],
+  ['mkdir mine && cd mine\nkubectl apply -f .', ''],
+  ['kubectl create configmap site --from-file=html/', 'one/html/index.html'],
+])("a chapter's %j publishes %j, and no file of another folder", async (commands, paths) => {
+  const around = empty('app.yaml top.yaml class.json one/app.yaml one/more/app.yaml one/html/index.html one/html/notes.md');
+  const folder = folderWith({ ...around, 'README.md': '[a](one/)', 'one/README.md': sh(commands) });
+  expect((await publishedIn(folder)).replace('one/README.md', '').trim()).toBe(paths);
+});
+
 test('a draft takes along only what no published page uses, also if course.yaml lists it', async () => {
   const folder = checkout({
     'course.yaml': 'content: [l.md, t.md]',
