@@ -5,7 +5,7 @@ import { CourseError } from './course-error.ts';
 import { GENERATED_SITE, generatorOutputs, OWN_OUTPUT, whyFileGenerated, whyFolderGenerated } from './generated.ts';
 import { enterFolder, ignoreRulesOf, isIgnored, type IgnoreRules } from './git.ts';
 import { isSharedOutput, labPathsIn } from './output-folder.ts';
-import { isMarkdown, isScript, optionalText, pathInside, realPath } from './paths.ts';
+import { isIndex, isMarkdown, isScript, optionalText, pathInside, realPath } from './paths.ts';
 import { secretIn } from './secrets.ts';
 import type { Tracking } from './tracking.ts';
 
@@ -183,6 +183,7 @@ export const hiddenPagesOf = ({ hidden }: Scan): string[] =>
 /** Explains why a path that the author named can't be read. */
 export function whyMissing({ leftOut }: Scan, path: string): string {
   if (path.startsWith('../')) return `"${path}" is outside the course's folder`;
-  const [, reason] = [...leftOut].find(([each]) => `${path}/`.startsWith(posix.join(each, '/'))) ?? [];
+  const isIndexPage = (each: string): boolean => isIndex(each) && posix.dirname(each) === path;
+  const [, reason] = [...leftOut].find(([each]) => `${path}/`.startsWith(posix.join(each, '/')) || isIndexPage(each)) ?? [];
   return reason ? `"${path}" is left out (${reason})` : `no file matches "${path}"`;
 }

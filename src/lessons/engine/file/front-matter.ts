@@ -14,6 +14,9 @@ const WORDS_PER_MINUTE = 100;
 /** Field names that resemble the lab's own, but aren't reported as typos, because site generators and authors use them for other things. */
 const OTHER_FIELDS = 'authors questions cover source sources numbered port chart code more score teams langs long step'.split(' ');
 
+/** The fields that keep a file out of a build. */
+const DRAFT_FIELDS = ['draft', 'published'];
+
 export function dialectOf(text: string, file: string): Dialect {
   const { head, body } = splitFile(text, file);
   if (hasLessonBlock(body.text)) return 'lesson';
@@ -37,6 +40,7 @@ export function isMisspelling(written: string, name: string): boolean {
 export function headFields<Name extends string>(head: Field, known: readonly Name[]): Partial<Record<Name, Field>> {
   const fields: Partial<Record<Name, Field>> = {};
   for (const [written, field] of head.entries()) {
+    if (DRAFT_FIELDS.includes(written)) continue;
     const name = known.find((each) => each === written) ?? known.find((each) => isMisspelling(written, each));
     if (name === undefined) warn(field.keyPlace, `the lab doesn't use the field "${written}"`);
     else if (name !== written) report(field.keyPlace, `there is no field "${written}" here; did you mean "${name}"?`);

@@ -85,6 +85,11 @@ test('links publish pictures and views of files, and nothing that is private, ou
   expect(output.match(/README\.md:\d+(?=: broken link)/g)).toEqual(targets.map((_, at) => `README.md:${at + 2}`));
 });
 
+test("a link to a draft's folder says why it's broken", async () => {
+  const { output } = await build(folderWith({ 'README.md': '[a](week9/)', 'week9/index.md': '---\ndraft: true\n---\n' }));
+  expect(output).toContain('broken link: "week9" is left out (draft)');
+});
+
 test('in a checkout, only tracked files and those that course.yaml names are published', async () => {
   const folder = folderWith({ 'a.md': '![](new.png)', 'labs/1.md': '' });
   execFileSync('git', ['init'], { cwd: folder, stdio: 'pipe' });

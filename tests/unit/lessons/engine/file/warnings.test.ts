@@ -20,3 +20,8 @@ it('warns about names that the map lacks', () => {
     'line 11 view/nosuch',
   ]);
 });
+
+it("doesn't call the fields that mark a draft unused", () => {
+  const { warnings } = read('## A\n\nText.', 'draft: true\npublished: false\nweight: 3');
+  expect(warnings.map(({ message }) => message)).toEqual([`the lab doesn't use the field "weight"`]);
+});
