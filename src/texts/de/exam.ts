@@ -42,7 +42,7 @@ export const exam: Catalogue['exam'] = {
     visited: 'besucht',
     answered: 'beantwortet',
     weight: (percent) => `Gewicht: ${percent} %`,
-    rule: 'Jede Aufgabe hat ihren eigenen Cluster und eigene Dateien. Es zählt nur ihr Zustand am Ende der Prüfung, nicht dein Weg dorthin.',
+    rule: 'Jede Aufgabe hat ihren eigenen Cluster und eigene Dateien. Bewertet wird am Ende. Jeder Weg zählt, der sich an die Aufgabe hält.',
     preparing: 'Der Cluster der Aufgabe startet …',
     previous: 'Zurück',
     nextTask: 'Nächste Aufgabe',

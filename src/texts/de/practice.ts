@@ -36,7 +36,7 @@ export const practice: Catalogue['practice'] = {
     preparing: 'Der Cluster der Aufgabe wird vorbereitet …',
     grading: 'Die Bewertung läuft …',
     solving: 'Die Musterlösung wird ausgeführt …',
-    rule: 'Es zählt nur der Zustand des Clusters, nicht dein Weg dorthin. Du verlierst Punkte, wenn du etwas kaputt machst, das vorher lief.',
+    rule: 'Jeder Weg zählt, solange er sich an die Aufgabe hält. Du verlierst Punkte, wenn du etwas kaputt machst, das vorher lief.',
     hint: (place, count) => `Hinweis ${place} von ${count} anzeigen`,
     grade: 'Bewerten',
     gradeAgain: 'Neu bewerten',

@@ -42,7 +42,7 @@ export const english = {
     visited: 'visited',
     answered: 'answered',
     weight: (percent: number) => `Weight: ${percent}%`,
-    rule: 'Each task has its own cluster and files. Only their state when the exam ends counts, not how you got there.',
+    rule: 'Each task has its own cluster and files. They’re graded when the exam ends. Any approach that follows the task counts.',
     preparing: 'The task’s cluster is starting…',
     previous: 'Previous',
     nextTask: 'Next task',

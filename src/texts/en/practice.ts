@@ -36,7 +36,7 @@ export const english = {
     preparing: 'Preparing the task’s cluster…',
     grading: 'Grading…',
     solving: 'Running the model solution…',
-    rule: 'Only the state of the cluster counts, not how you got there. You lose points if you break something that was working.',
+    rule: 'Any approach counts, as long as it follows the task. You lose points if you break something that was working.',
     hint: (place: number, count: number) => `Show hint ${place} of ${count}`,
     grade: 'Grade',
     gradeAgain: 'Grade again',
