@@ -97,8 +97,7 @@ export const dashboard: Catalogue['dashboard'] = {
     noObject: 'Der Text enthält kein Objekt.',
     noKind: (document) => `Einem Objekt in Dokument ${document} fehlt apiVersion oder kind.`,
     unknownKind: (kind, version) => `Der Cluster kennt ${kind} in ${version} nicht.`,
-    triedInOrder:
-      'Der Probelauf hat Folgendes abgelehnt. Vielleicht braucht ein Objekt nur eines darüber, deshalb versucht „Erstellen“ alle der Reihe nach.',
+    triedInOrder: 'Vielleicht braucht ein abgelehntes Objekt nur ein früheres, deshalb versucht „Erstellen“ alle der Reihe nach.',
     createdEarlier: (object) => `${object}: schon erstellt`,
     created: (objects) => `Erstellt: ${objects}.`,
     notCreated: (object, reason) => `${object} ließ sich nicht erstellen: ${reason}`,

@@ -96,7 +96,7 @@ export const english = {
     noObject: 'The text has no object.',
     noKind: (document: number) => `An object in document ${document} has no apiVersion or no kind.`,
     unknownKind: (kind: string, version: string) => `The cluster has no kind ${kind} in ${version}.`,
-    triedInOrder: 'The dry run refused the following. An object may just need one above it, so Create tries them all in order.',
+    triedInOrder: 'A refused object may just need an earlier one, so Create tries them all in order.',
     createdEarlier: (object: string) => `${object}: already created`,
     created: (objects: string) => `Created ${objects}.`,
     notCreated: (object: string, reason: string) => `Couldn’t create ${object}: ${reason}`,

@@ -43,25 +43,25 @@ export class Creation {
       counts.set(yaml, (counts.get(yaml) ?? 0) + 1);
       return { object, key: `${counts.get(yaml)} ${yaml}` };
     });
-    const [shown, warnings]: [string[], string[]] = [[], []];
-    let [isValid, refused] = [true, 0];
+    const [shown, refusals, skipped]: [string[], string[], string[]] = [[], [], []];
+    let isValid = true;
     for (const { object, key } of wanted) {
       try {
         const earlier = await this.#existing(client, key);
-        if (earlier) warnings.push(texts.createdEarlier(titleOf(earlier)));
+        if (earlier) skipped.push(texts.createdEarlier(titleOf(earlier)));
         else shown.push(await sendObject(client, 'POST', await pathFor(client, object, namespace), object, true));
       } catch (error) {
-        refused++;
         isValid &&= error instanceof Refusal && CIRCUMSTANTIAL_CODES.includes(error.code);
-        warnings.push(`${titleOf(object)}: ${errorMessage(error)}`);
+        refusals.push(`${titleOf(object)}: ${errorMessage(error)}`);
         shown.push(writeYaml(object));
       }
     }
-    if (!isValid || refused === wanted.length) throw new Error(warnings.join('\n'));
+    // Refusals come first, because a small screen shows only a few lines.
+    if (!isValid || refusals.length === wanted.length) throw new Error([...refusals, ...skipped].join('\n'));
     return {
       before: '',
       after: shown.join('---\n'),
-      warnings: refused > 0 ? [texts.triedInOrder, ...warnings] : warnings,
+      warnings: refusals.length > 0 ? [...refusals, texts.triedInOrder, ...skipped] : skipped,
       save: (saving) => this.#save(saving, wanted, namespace),
     };
   }
@@ -82,7 +82,7 @@ export class Creation {
       }
     }
     const summary = (): string => dashboardTexts().yaml.created(created.map(titleOf).join(', '));
-    if (failures.length > 0) throw new Error([...(created.length > 0 ? [summary()] : []), ...failures].join('\n'));
+    if (failures.length > 0) throw new Error([...failures, ...(created.length > 0 ? [summary()] : [])].join('\n'));
     return { summary, created };
   }
 

@@ -412,10 +412,10 @@ describe('the dashboard', () => {
     expect(await button('Create').count()).toBe(0);
 
     await check('name: d, namespace: missing');
-    await alert().toMatch(/tries them all in order/);
+    await alert().toMatch(/^ConfigMap many\/a-: .*tries them all in order/s);
     await button('Create').click();
     await alert().toMatch(
-      /^Created Namespace many, ConfigMap many\/a-\w+, Secret many\/b, ConfigMap kube-public\/c\.\nCouldn’t create ConfigMap missing\/d: /,
+      /^Couldn’t create ConfigMap missing\/d: .*\nCreated Namespace many, ConfigMap many\/a-\w+, Secret many\/b, ConfigMap kube-public\/c\.$/,
     );
     expect(await editorText(field)).toBe(text('name: d, namespace: missing'));
 
