@@ -351,7 +351,8 @@ export class LessonSession {
     this.life.send('STEP_OPENED');
     this.#followVisitors();
     this.coach.begin(this.#passed.length, this.#step, isFresh);
-    if (this.#step && !this.#options.isOneWay) this.#snapshots.takeBeforeStep((this.#startMark = this.#mark()));
+    this.#startMark = this.#step && !this.#options.isOneWay ? this.#mark() : undefined;
+    if (this.#startMark) this.#snapshots.takeBeforeStep(this.#startMark);
     this.#scheduleEvaluation();
   }
 

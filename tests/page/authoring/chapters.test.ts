@@ -16,7 +16,7 @@ const SHOWN = `\nSave this as \`shown.yaml\`.\n\n\`\`\`yaml\n${configMap('shown'
 test('Run works in the folder that each page means', STORY, async () => {
   const folder = folderWith({
     'course.yaml': 'cluster: { workers: 1 }',
-    'README.md': '# Start',
+    'README.md': `# Start\n\n${[1, 2, 3, 4, 5].map((chapter) => `[Chapter ${chapter}](${chapter}/)`).join(' ')}`,
     ...Object.fromEntries(['one', 'two', 'three', 'four', 'five'].map((name, at) => [`${at + 1}/app.yaml`, configMap(name)])),
     '1/README.md': `# One${sh(APPLY)}${sh('ssh worker-1', 'echo "on-$(hostname)"', 'exit')}`,
     '2/README.md': `# Two${SHOWN}${sh(APPLY)}`,

@@ -12,6 +12,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { openView } from '../../../../dock.ts';
 import { openLab, until } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+import { untilRunIsStored } from '../../../../stored-runs.ts';
 import { step, STORY } from '../../../../story.ts';
 
 const LAPTOP = { width: 1366, height: 650 };
@@ -150,13 +151,11 @@ test('a command at the wrong moment has no caption, and is offered again', STORY
     await expect.poll(() => captions.count()).toBe(2);
     await lesson.part('[data-verdict]').waitFor();
   });
-  await step('a reload discards the output, and the captions with it', async () => {
-    await page.evaluate(() => lab.save());
+  await step('a reload keeps the repeated run, and its captions', async () => {
+    await untilRunIsStored(page, 'tour-odd-numbers', ({ exitCode, mistiming }) => exitCode === 0 && !mistiming);
     await reload();
     await lesson.atStep(1);
     await lesson.passed();
-    expect(await captions.count()).toBe(0);
-    await run.click();
     await expect.poll(() => captions.count()).toBe(2);
   });
 });

@@ -186,7 +186,7 @@ describe('with progress', () => {
     await tab.page.keyboard.press('Escape');
   });
 
-  test('the class view combines a student’s files until the teacher says no, and Clear empties it', async () => {
+  test('the class view combines older files with one name only if the teacher says so, and Clear empties it', async () => {
     const results = (name: string, points: number) => ({
       ...(JSON.parse(readFileSync('tests/fixtures/old-results.json', 'utf8')) as object),
       name,
@@ -195,9 +195,9 @@ describe('with progress', () => {
     await openTeachersTool('Class results');
     await choose('Open result files…', [results('Bo', 3), results('Ada', 6), results('Ada', 2)]);
     await openTab(tab.page, 'Tasks');
+    await says('dialog tr').toMatch(/^Name End a crash loop 1 of 3 done \| Ada \S+ ✓ 6 of 6 \| Ada \S+ 2 of 6 \| Bo 3 of 6$/);
+    await tab.page.getByRole('checkbox', { name: 'Combine the 2 rows of Ada' }).check();
     await says('dialog tr').toBe('Name End a crash loop 1 of 2 done | Ada ✓ 6 of 6 | Bo 3 of 6');
-    await tab.page.getByRole('checkbox', { name: 'keep the best results: Ada' }).uncheck();
-    await says('dialog tr').toBe('Name End a crash loop 1 of 3 done | Ada ✓ 6 of 6 | Ada 2 of 6 | Bo 3 of 6');
     await button('Clear').click();
     await says('dialog tr').toBe('');
     await tab.page.keyboard.press('Escape');

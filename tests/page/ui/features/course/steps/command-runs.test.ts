@@ -2,8 +2,9 @@
 // @covers src/lessons/engine/attempts/late-log.ts
 // @covers src/ui/features/course/steps/command-runs.svelte.ts
 import { expect, onTestFinished, test } from 'vitest';
-import { openLab, until } from '../../../../lab-page.ts';
+import { openLab } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+import { untilRunIsStored } from '../../../../stored-runs.ts';
 import { step, STORY } from '../../../../story.ts';
 
 /** Reloads in the frame that first shows the command as done, without the question that would give the page time to save. */
@@ -38,18 +39,7 @@ test('a reload keeps the captions and the main button, and the coach has no obje
     await openSecondStep('tour-components');
     for (const position of [0, 1, 2]) await lesson.run(command(position));
     await lesson.passed();
-    // A background job changes only its shell, which is saved a moment later.
-    await until('the job is saved', () =>
-      page.evaluate(async () => {
-        const { name } = (await indexedDB.databases()).find((each) => each.name?.startsWith('tabernetes-attempts'))!;
-        const result = <T>(request: IDBRequest<T>) => new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
-        const database = await result(indexedDB.open(name!));
-        const [store = ''] = database.objectStoreNames;
-        const body = await result(database.transaction(store).objectStore(store).get('body/lesson/tour-components'));
-        database.close();
-        return (body as { state: { log: { runs: unknown[] } } }).state.log.runs.length === 3;
-      }),
-    );
+    await untilRunIsStored(page, 'tour-components', ({ step, index }) => step === 1 && index === 2);
     await page.reload();
     await lesson.atStep(2);
     expect(await states()).toEqual(['done', 'done', 'done', 'idle']);

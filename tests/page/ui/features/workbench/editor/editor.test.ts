@@ -64,7 +64,7 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   await tab.click('.yaml-editor .primary');
   await textOf('.yaml-editor').toContain('+ immutable: true');
   await tab.click('.yaml-editor .primary');
-  await textOf('.object').toContain('Saved.');
+  await textOf('.object').toContain('Created ConfigMap default/example.');
   expect(await tab.evaluate(`lab.run('kubectl get cm example -o jsonpath={.immutable}').then(({ stdout }) => stdout)`)).toBe('true');
 }
 

@@ -16,6 +16,7 @@ import { isMarkInView, markProblems } from '../../../../evidence.ts';
 import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { hearsOnce, recordSpeech } from '../../../../speech.ts';
+import { untilRunIsStored } from '../../../../stored-runs.ts';
 import { step, STORY } from '../../../../story.ts';
 
 let open: LabPage;
@@ -172,16 +173,17 @@ test('a lesson’s marks stay with their output in the terminal', STORY, async (
     await shows(3);
   });
 
-  await step('a reload discards the output, and its sentences with it', async () => {
+  await step('a reload keeps the sentences of both steps', async () => {
+    await untilRunIsStored(open.page, 'marks.md', ({ line }) => line.startsWith('hostname'));
     await open.reload();
     await part('.lesson-column[data-phase=working]').waitFor();
     // The reload may come before the click on Back has been stored.
     if (await lesson.part('[data-step="2"]').isVisible()) await lesson.button('back').click();
     await lesson.passed();
-    expect(await part('[data-marked]').count()).toBe(0);
+    await textOf('[data-marked]').toContain('This is its image.');
     await lesson.button('continue').click();
     await lesson.atStep(2);
-    expect(await part('[data-marked]').count()).toBe(0);
+    await expect.poll(() => part('[data-marked]').count()).toBe(2);
   });
 });
 
