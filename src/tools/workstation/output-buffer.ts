@@ -40,7 +40,9 @@ export class OutputBuffer {
     const sent = Promise.all(this.#collected.splice(0).map(({ fd, text }) => this.send(fd, text)));
     return sent.then(
       () => void (this.#sending = this.#collected.length > 0 ? this.#sendCollected() : undefined),
-      (error: unknown) => void (this.#failure = error as Error),
+      (error: unknown) => {
+        this.#failure = error as Error;
+      },
     );
   }
 }
