@@ -1,5 +1,5 @@
 /** The cluster spec and its defaults. */
-import { UNVERSIONED } from '#releases';
+import { CURRENT } from '#releases';
 import { profileDefaults, type Profile } from './profiles.ts';
 
 /** A cluster's version, topology and settings. */
@@ -40,7 +40,7 @@ export interface ClusterSpec {
 
 /** The smallest cluster: one control plane node, one worker node and stacked etcd. */
 export const DEFAULT_SPEC: ClusterSpec = {
-  kubernetesVersion: UNVERSIONED,
+  kubernetesVersion: CURRENT,
   topology: 'stacked',
   controlPlanes: 1,
   workers: 1,

@@ -13,7 +13,7 @@ type Spec = Partial<ClusterSpec>;
 
 /** Sets the current Kubernetes release on a spec that has no version. */
 export const withCurrentVersion = (spec: Spec): Spec =>
-  spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT, keepsRemoved: true };
+  spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT };
 
 /** Sets the course's Kubernetes version, or else the current release, on a spec that has no version. */
 export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: Spec }): Spec =>

@@ -9,7 +9,7 @@ import { KUBEADM_CHANGES } from './changes/kubeadm.ts';
 import { KUBECTL_CHANGES } from './changes/kubectl.ts';
 import { SCHEMA_CHANGES } from './changes/schema.ts';
 import { FEATURE_GATES } from './changes/feature-gates.ts';
-import { KEPT_BY_OLDEST_PROGRAMS, type OldBehavior } from './compatibility.ts';
+import type { OldBehavior } from './compatibility.ts';
 import { MINORS, RELEASES, UNVERSIONED, type Minor, type ReleaseRow } from './table.ts';
 
 const CHANGES = {
@@ -46,14 +46,14 @@ const numberOf = (version: string): number => Number(version.split('.')[1]);
 /**
  * Returns the release for a minor version such as `1.34`, or for a full version. An unsupported version behaves like the nearest release.
  */
-export function releaseNamed(name: string = UNVERSIONED, oldBehaviors: readonly OldBehavior[] = []): Release {
+export function releaseNamed(name: string = UNVERSIONED, _oldBehaviors: readonly OldBehavior[] = []): Release {
   const minor = MINORS.findLast((each) => numberOf(each) <= numberOf(name)) ?? UNVERSIONED;
   const row = RELEASES[minor];
   const included = MINORS.slice(0, MINORS.indexOf(minor) + 1);
   return {
     minor,
     version: name === minor ? `v${minor}.${row.patch}` : name.replace(/^v?/, 'v'),
-    keeps: (behavior) => oldBehaviors.includes(behavior) || (minor === UNVERSIONED && KEPT_BY_OLDEST_PROGRAMS.includes(behavior)),
+    keeps: () => false,
     has: (change) => included.includes(CHANGES[change]),
     includes: (other) => included.includes(other),
     ...row,

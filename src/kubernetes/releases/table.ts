@@ -80,10 +80,10 @@ export const RELEASES = {
 export type Minor = keyof typeof RELEASES;
 export const MINORS = Object.keys(RELEASES) as Minor[];
 
-/** The release for anything that was written or stored without a version. It must never change. */
+/** The release of anything that was stored without a version. It must never change. */
 export const UNVERSIONED: Minor = '1.33';
-/** The release for a page opened without cluster parameters, and for built-in lessons and tasks. Like UNVERSIONED, it never changes. */
-export const CURRENT: Minor = '1.35';
+/** The release of every new cluster that names none, however the lab is opened. */
+export const CURRENT: Minor = '1.37';
 
 /** Maps each change to the first release that has it. */
 export type Changes = Readonly<Record<string, Minor>>;
