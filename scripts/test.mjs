@@ -9,7 +9,7 @@ import { CHROMIUM, resultOfMissing } from './testing/programs.mjs';
 import { countsOf, cpuReport, durationText, indented, sumOf, summaryOf } from './testing/results.mjs';
 import { RESULTS_FOLDER, StepRun } from './testing/run-step.mjs';
 import { readSample } from './testing/sample.mjs';
-import { chooseSteps, FORMER_STEPS } from './testing/steps.mjs';
+import { chooseSteps } from './testing/steps.mjs';
 
 /** @import { Result } from './testing/results.mjs' */
 /** @import { Step } from './testing/steps.mjs' */
@@ -64,7 +64,7 @@ function readOptions() {
       console.log(steps.flatMap(({ files = [] }) => files).join('\n'));
       process.exit(0);
     }
-    const takesAll = values.t || values.long || values.all || values.only?.split(',').some((name) => name in FORMER_STEPS);
+    const takesAll = values.t || values.long || values.all;
     const sample = readSample(process.env['SAMPLE'] || (takesAll ? 'all' : undefined));
     return { steps, namePattern: values.t, sample, results, earlierSeconds: seconds };
   } catch (error) {

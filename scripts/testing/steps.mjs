@@ -36,18 +36,6 @@ const MAX_CHANGED_FILES = 200;
 const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
 const QUICK = ['types', 'svelte', 'changed', 'tidy', 'vectors', 'node', 'smoke'];
 
-/** @type {Record<string, string>} Earlier releases had these steps. Each is now part of another, and ran all of its cases. */
-export const FORMER_STEPS = {
-  'end-to-end': 'smoke',
-  lessons: 'simulation',
-  seeds: 'simulation',
-  'node-seeds': 'node',
-  'raft-seeds': 'node',
-  'page-seeds': 'long-page',
-  'page-lessons': 'long-page',
-  'real-time': 'page',
-};
-
 /** @type {(...tools: string[][]) => string[][]} */
 function checkChangedFiles(...tools) {
   const changed = changedFiles(root);
@@ -175,7 +163,7 @@ function shardOf(steps, shard) {
  */
 export function chooseSteps({ only, quick, full, long, all, shard = '1/1' }, paths = []) {
   const choices = [
-    only !== undefined && namedSteps(only.split(',').map((name) => FORMER_STEPS[name] ?? name)),
+    only !== undefined && namedSteps(only.split(',')),
     paths.length > 0 && stepsWithFiles(paths),
     quick && namedSteps(QUICK),
     long && stepsOf('test', 'full', 'long'),

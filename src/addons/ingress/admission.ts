@@ -1,10 +1,8 @@
-/** The admission webhook of ingress-nginx, and the warnings that replace it if the cluster keeps the old behaviors. */
+/** The admission webhook of ingress-nginx. */
 import type { Ingress } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { HttpHandler, Process } from '#host';
-import { mistakeWarning, releaseOf } from '#releases';
-import { isManagedField } from '#rules';
 import { logError, plain } from '../base/server.ts';
 import { conflictOf, planRoutes } from './routes.ts';
 import type { Store } from './store.ts';
@@ -30,23 +28,6 @@ export function validationError({ metadata, spec }: Ingress, image: string, sett
     : undefined;
 }
 
-/**
- * Warns about an Ingress that works here but wouldn't with the real controller. This applies only if the IngressClass's annotation shows
- * that the add-on was installed from an upstream URL.
- */
-export function upstreamWarnings(store: Store, ingress: Ingress): string[] {
-  const { annotations = {} } = store.classes.lister.get(ingress.spec?.ingressClassName ?? 'nginx')?.metadata ?? {};
-  const version = annotations['tabernetes.dev/upstream-version'];
-  if (!version) return [];
-  const { metadata } = ingress;
-  // Check whether the user set the class. If the API server defaulted it, `managedFields` doesn't list it.
-  const namesClass = metadata.annotations?.['kubernetes.io/ingress.class'] ?? isManagedField(ingress, 'spec.ingressClassName');
-  const problem = validationError(ingress, version) ?? conflictOf(store.routes(), ingress);
-  return [!namesClass && annotations['tabernetes.dev/default-class-warning'], problem && mistakeWarning(problem)].flatMap(
-    (text) => text || [],
-  );
-}
-
 async function readSettings(process: Process, client: RestClient, configMap: string): Promise<Settings | undefined> {
   const [namespace, name] = configMap.split('/');
   try {
@@ -64,9 +45,9 @@ export function admission(process: Process, client: RestClient, store: Store, co
     const invalid = validationError(object, image, await readSettings(process, client, configMap));
     const others = store.ours().filter((other) => objectKey(other) !== objectKey(object));
     const conflict = conflictOf(planRoutes([...others, object]), object);
-    const message = releaseOf(process).keeps('invalidIngress') ? conflict : (invalid ?? conflict);
+    const message = invalid ?? conflict;
     if (message) return { allowed: false, status: { status: 'Failure', code: 400, reason: 'BadRequest', message } };
-    return { allowed: true, warnings: invalid?.split('\n').map(mistakeWarning) };
+    return { allowed: true };
   };
   return async (request) => {
     const text = await request.text();

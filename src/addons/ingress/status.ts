@@ -9,7 +9,6 @@ import type { Process } from '#host';
 import { isPodReady } from '#rules';
 import type { Flags } from '#stdlib';
 import { logError } from '../base/server.ts';
-import { upstreamWarnings } from './admission.ts';
 import { ignoredAnnotations } from './routes.ts';
 import type { Store } from './store.ts';
 
@@ -70,10 +69,7 @@ export function reportStatus(process: Process, flags: Flags, client: RestClient,
         `"Ignoring ingress because of error while validating ingress class" ${which} error=${JSON.stringify(classError(ingress))}`,
       );
     events.event(ingress, 'Normal', 'Sync', 'Scheduled for sync');
-    for (const warning of [
-      ...upstreamWarnings(store, ingress),
-      ...ignoredAnnotations(ingress).map((name) => `${name} has no effect here`),
-    ]) {
+    for (const warning of ignoredAnnotations(ingress).map((name) => `${name} has no effect here`)) {
       telemetry.log('warning', `${warning} ${which}`);
       events.event(ingress, 'Warning', 'LabLimitation', warning);
     }

@@ -1,5 +1,5 @@
 /** Detects features that the lab doesn't simulate, from command output and kubelet Events. */
-import { headOf, isTool } from '#code-blocks';
+import { isTool } from '#code-blocks';
 import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from './cluster.ts';
 
@@ -83,16 +83,4 @@ export function gapText(gap: string): string {
   const isKubectlPlugin = program.startsWith('kubectl-');
   const isKnown = kind === 'program' && (isTool(program) || isKubectlPlugin);
   return `the lab lacks the ${kind} ${what}${isKnown ? '' : ', or that name is misspelled'}`;
-}
-
-/** Matches the programs that every release of the lab has had. */
-const BASIC_PROGRAM = /^(?:k|kubectl|helm|curl|wget|cat|cd|echo|grep|ls|test|true)(?:\s|$)/;
-
-/**
- * Returns the level for commands that are marked `fails`, but succeed. With any but the basic programs, the mark may only mean that an
- * earlier release lacked one, so it mustn't fail even `--strict`.
- */
-export function levelOfUnexpectedSuccess(commands: readonly string[]): 'warning' | 'result' {
-  const parts = commands.flatMap((command) => headOf(command).split(/\|\|?|&&|;/));
-  return parts.every((part) => BASIC_PROGRAM.test(part.trim())) ? 'warning' : 'result';
 }

@@ -4,7 +4,7 @@ import { coreDns } from '#coredns';
 import type { Program } from '#host';
 import { createCatalog, pause, type CatalogImage } from '#images';
 import { kubeProxy, proxyFlags } from '#kube-proxy';
-import { MINORS, RELEASE_VARIABLE, releaseNamed, type OldBehavior } from '#releases';
+import { MINORS, RELEASE_VARIABLE, releaseNamed } from '#releases';
 import { lazyTool } from '../lazy/programs.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 import { controlPlaneImages } from './control-plane-images.ts';
@@ -75,14 +75,8 @@ const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
 /**
  * Builds a node's image catalog. A control plane machine passes its already loaded programs as `controlPlane`, and others load them lazily.
  */
-export const nodeCatalog = (
-  kubernetesVersion: string,
-  controlPlane = LAZY_CONTROL_PLANE,
-  oldBehaviors: readonly OldBehavior[] = [],
-  sources?: ImageSources,
-): Catalog =>
+export const nodeCatalog = (kubernetesVersion: string, controlPlane = LAZY_CONTROL_PLANE, sources?: ImageSources): Catalog =>
   createCatalog([...controlPlaneImages(kubernetesVersion, controlPlane), ...nodeImages(kubernetesVersion)], {
-    oldBehaviors,
     sources,
     lazy: LAZY_IMAGES,
   });

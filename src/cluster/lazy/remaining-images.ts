@@ -5,7 +5,7 @@
 import { assembleImage, standInImage, ownImage } from '#images';
 import { loadBalancingImages } from '../images/load-balancing-images.ts';
 
-const fallback: typeof standInImage = (reference, oldBehaviors) => ownImage(reference) ?? standInImage(reference, oldBehaviors);
+const fallback: typeof standInImage = (reference) => ownImage(reference) ?? standInImage(reference);
 
 export const remainingImages = () => ({
   images: loadBalancingImages(),

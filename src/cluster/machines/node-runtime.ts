@@ -18,8 +18,8 @@ export interface NodeRuntime {
 }
 
 export function nodeRuntime(boot: management.BootMessage, kubernetesVersion: string, controlPlane?: ControlPlanePrograms): NodeRuntime {
-  const { spec, oldBehaviors } = boot.provisioning as unknown as Provisioning;
-  const catalog = nodeCatalog(kubernetesVersion, controlPlane, oldBehaviors, imageSources(boot));
+  const { spec } = boot.provisioning as unknown as Provisioning;
+  const catalog = nodeCatalog(kubernetesVersion, controlPlane, imageSources(boot));
   const hooks = { ...(boot.provisioning.course ? courseStandInHooks : standInHooks), noticeOf: builtImageNotice(boot) };
   const program: Program = (process) => kubelet(process, hooks);
   return {

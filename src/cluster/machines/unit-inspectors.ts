@@ -17,6 +17,17 @@ function cgroupDriverProblem({ files, recorder, wallMs }: Machine): management.U
   return [{ is: 'cgroup-driver', unit: 'kubelet', program: 'containerd', path, ageMs: wallMs() - (statOf(files, path)?.modifiedMs ?? 0) }];
 }
 
+function refusedManifests({ files, recorder, wallMs }: Machine): management.UnitProblem[] {
+  const paths = (recorder.inspectors.get('kubelet/refused-manifests')?.(undefined) as string[] | undefined) ?? [];
+  return paths.map((path) => ({
+    is: 'refused-manifest',
+    unit: 'kubelet',
+    program: 'kubelet',
+    path,
+    ageMs: wallMs() - (statOf(files, path)?.modifiedMs ?? 0),
+  }));
+}
+
 export function addUnitInspectors(machine: Machine, systemd: Systemd): void {
   const { kernel, recorder } = machine;
   const filesReadBy = (unit: string): readonly FileAsRead[] => {
@@ -26,6 +37,7 @@ export function addUnitInspectors(machine: Machine, systemd: Systemd): void {
   // Leave out the lab's own setup unit, which a cluster from an earlier version gets only after its machines have joined.
   recorder.inspectors.set('units', () => [
     ...cgroupDriverProblem(machine),
+    ...refusedManifests(machine),
     ...unitProblems({
       kernel,
       wallMs: machine.wallMs(),

@@ -13,7 +13,6 @@ export {
   type MachineRole,
   type PlannedMachine,
 } from './machine-plan.ts';
-export { oldBehaviorsOf } from './old-behaviors.ts';
 export { homeDirectory, isKillercoda, profileDefaults, workstationName } from './profiles.ts';
 export { SPEC_PARAMETERS, type SpecParameter } from './url-parameters.ts';
 export { assertValidSpec, whySpecInvalid, withSupportedValues } from './validation.ts';

@@ -239,7 +239,7 @@ function etcdCredentials(files: FileReader): Omit<ServerSettings['etcd'], 'endpo
 export async function readSettings(process: Process, log: (message: string) => void): Promise<ServerSettings> {
   const flags = parseComponentFlags('kube-apiserver', releaseOf(process), process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
   const warnings: string[] = [];
-  const release = configuredRelease('kube-apiserver', releaseOf(process), flags, (warning) => warnings.push(warning));
+  const release = configuredRelease(releaseOf(process), flags, (warning) => warnings.push(warning));
   const files = new FileReader(process, flags);
   const endpoints = flags.list('etcd-servers');
   const config = readConfig(process, flags, files, release);

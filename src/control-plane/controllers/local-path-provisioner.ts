@@ -14,7 +14,6 @@ import {
   STORAGE_PROVISIONER,
   watchObjects,
 } from '#client';
-import { mistakeWarning } from '#releases';
 import type { ManagerController } from './manager/settings.ts';
 
 /** The provisioner's name in StorageClasses. */
@@ -51,7 +50,7 @@ export const localPathProvisioner: ManagerController = defineController({
   account: 'persistent-volume-binder',
   eventSource: `${LOCAL_PATH}_local-path-provisioner`,
   workers: 1,
-  build({ settings, client, informers, events }) {
+  build({ client, informers, events }) {
     const claims = informers.informer(resources.persistentvolumeclaims);
     const volumes = informers.informer(resources.persistentvolumes);
     const classes = informers.informer(resources.storageclasses);
@@ -69,13 +68,12 @@ export const localPathProvisioner: ManagerController = defineController({
       const isLocalPath = storageClass.provisioner === LOCAL_PATH;
       if (node === undefined && isLocalPath) return fail('configuration error, no node was specified');
       const refusal = isLocalPath && refusalOf(claim);
-      const isLabClass = classOf(claim) === LAB_CLASS;
-      if (refusal && !isLabClass && !settings.release.keeps('unsupportedLocalClaims')) return fail(refusal);
+      if (refusal && classOf(claim) !== LAB_CLASS) return fail(refusal);
       const volume = localVolume(claim, storageClass, node);
       if (volumes.lister.get(volume.metadata.name)) return;
       if (refusal) {
         const notice = `This claim gets a directory on one node. The real ${LOCAL_PATH} would leave it Pending: ${refusal}.`;
-        events.event(claim, 'Warning', 'LabLimitation', isLabClass ? notice : mistakeWarning(refusal));
+        events.event(claim, 'Warning', 'LabLimitation', notice);
       }
       events.event(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
       try {

@@ -1,5 +1,5 @@
 /** Parses etcd's command line. etcd 3.6 added plain flags and feature gates for the `--experimental-` flags, and 3.7 removed those. */
-import { removalWarning, type Release } from '#releases';
+import type { Release } from '#releases';
 import { declareFlags, errorMessage, FlagError, parseFlags, parseGoBool, quoteGo, type Flags, type FlagSpec } from '#stdlib';
 import { ADDED_FLAGS, ETCD_FLAGS, V2_FLAGS } from './flag-types.ts';
 
@@ -19,8 +19,6 @@ const REQUEST_GATES = ['FastLeaseKeepAlive', 'PriorityRequest'];
 
 /** The deprecated flags that etcd 3.6 accepts without a warning. */
 const QUIETLY_DEPRECATED = /lease-checkpoint|initial-corrupt-check|stop-grpc-service|san-verification/;
-
-const isV2Flag = (name: string): boolean => declareFlags(V2_FLAGS).some((flag) => flag.name === name);
 
 /** Whether etcd 3.7 removed the flag. It also dropped v2 discovery. */
 const isRetired = (name: string): boolean => name.startsWith(EXPERIMENTAL) || name === 'discovery' || name === 'discovery-proxy';
@@ -69,22 +67,8 @@ export function flagSpecsOf(release: Release): FlagSpec[] {
     specs.push(...declareFlags(ADDED_FLAGS));
     specs.push(...specs.filter(({ name }) => graduatedName(name)).map((spec) => ({ ...spec, name: graduatedName(spec.name)! })));
   }
-  if (!release.has('etcdV2Removed') || release.keeps('removedFeatures')) specs.push(...declareFlags(V2_FLAGS));
-  const refusesRetired = release.has('etcdExperimentalFlagsRemoved') && !release.keeps('removedFeatures');
-  return refusesRetired ? specs.filter(({ name }) => !isRetired(name)) : specs;
-}
-
-const LISTED_DEFAULTS = ['--election-timeout=1000', '--heartbeat-interval=100', '--quota-backend-bytes=2147483648'];
-
-/**
- * Drops the defaults that the lab lists in the manifest of a cluster without a chosen version. Instructions for kubeadm's manifest add such a
- * flag on any line, and a default below it would silently win. The manifest's flags are sorted, so a default elsewhere is the learner's own.
- */
-function withoutListedDefaults(argv: readonly string[], release: Release): readonly string[] {
-  if (!release.keeps('repeatedEtcdFlags')) return argv;
-  const names = argv.map((word) => word.split('=', 1)[0]!);
-  const isInOrder = (at: number): boolean => at > 0 && names[at - 1]! < names[at]! && names[at]! < (names[at + 1] ?? '');
-  return argv.filter((word, at) => !LISTED_DEFAULTS.includes(word) || !isInOrder(at));
+  if (!release.has('etcdV2Removed')) specs.push(...declareFlags(V2_FLAGS));
+  return release.has('etcdExperimentalFlagsRemoved') ? specs.filter(({ name }) => !isRetired(name)) : specs;
 }
 
 /**
@@ -93,7 +77,7 @@ function withoutListedDefaults(argv: readonly string[], release: Release): reado
  */
 export function parseEtcdFlags(argv: readonly string[], release: Release): Flags {
   const words = argv[0]?.split('/').at(-1) === 'etcd' ? argv.slice(1) : argv;
-  const flags = parseFlags(withoutListedDefaults(words, release), flagSpecsOf(release), { dialect: 'go' });
+  const flags = parseFlags(words, flagSpecsOf(release), { dialect: 'go' });
   checkConflicts(flags, release);
   return flags;
 }
@@ -109,11 +93,6 @@ function deprecationOf(name: string, release: Release): string | undefined {
   return `--${name} is deprecated in v3.6 and will be decommissioned in v3.7. Use '--${replacement}' instead.`;
 }
 
-/** Returns what etcd logs about the deprecated and removed flags on its command line. */
+/** Returns what etcd logs about the deprecated flags on its command line. */
 export const flagWarnings = (flags: Flags, release: Release): string[] =>
-  flags.names.flatMap((name) => {
-    if (isV2Flag(name)) return release.has('etcdV2Removed') ? removalWarning(`etcd --${name}`, 'etcdV2Removed') : [];
-    if (isRetired(name) && release.has('etcdExperimentalFlagsRemoved'))
-      return removalWarning(`etcd --${name}`, 'etcdExperimentalFlagsRemoved');
-    return release.has('etcdGraduatedFlags') ? (deprecationOf(name, release) ?? []) : [];
-  });
+  release.has('etcdGraduatedFlags') ? flags.names.flatMap((name) => deprecationOf(name, release) ?? []) : [];

@@ -97,8 +97,6 @@ export interface Handle {
   readonly check: (pod: Pod, node: NodeInfo, nodes: readonly NodeInfo[]) => PluginStatus | undefined;
   /** Returns the pending pods nominated for a node. */
   readonly nominated: (nodeName: string) => readonly Pod[];
-  /** Records a LabLimitation Event, which warns that the lab behaves differently from a real cluster. */
-  readonly reportLimitation: (pod: Pod, message: string) => void;
   /** Records a Preempted Event. */
   readonly preempted: (victim: Pod, by: Pod, nodeName: string) => void;
 }

@@ -229,7 +229,6 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
       budgets: informers.informer(resources.poddisruptionbudgets).lister,
       nominated: (nodeName) => nominator.podsFor(nodeName),
       storage,
-      reportLimitation: (pod, message) => events.event(pod, undefined, 'Warning', 'LabLimitation', 'Scheduling', message),
       wallMs: () => clock.wallMs(),
       preempted: (victim, by, nodeName) =>
         events.event(victim, by, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${by.metadata.uid ?? ''} on node ${nodeName}`),

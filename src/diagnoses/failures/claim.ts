@@ -1,5 +1,6 @@
 /** Explains why a PersistentVolumeClaim isn't bound. Pure. */
 import { quantityValue } from '#apimachinery';
+import { isPodTerminal } from '#rules';
 import { failureTexts } from '#texts/en/failures.ts';
 import type { KubeObject, PodObject } from '../objects.ts';
 import { diagnosisOf, eventsOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
@@ -44,6 +45,25 @@ export const claimsOf = ({ metadata, spec }: PodObject, facts: Facts): Claim[] =
       (used && findNamed(facts.list<Claim>('PersistentVolumeClaim'), used.claimName, metadata.namespace)) ?? [],
   );
 
+/** Names the ReadWriteOncePod claim of a pod that another pod is using, if there still is one. */
+export function explainTaken(pod: PodObject, facts: Facts): string | undefined {
+  for (const claim of claimsOf(pod, facts).filter(({ spec }) => spec.accessModes.includes('ReadWriteOncePod'))) {
+    const user = usersOf(claim, facts).find((other) => other.spec.nodeName && !isPodTerminal(other));
+    if (user) return failureTexts().claim.taken(claim.metadata.name, user.metadata.name);
+  }
+  return undefined;
+}
+
+function explainRefusal(name: string, message: string): string {
+  const { refused, cures } = failureTexts().claim;
+  const rules = [
+    [/only supports ReadWriteOnce/, cures.accessMode],
+    [/Selector is not supported/, cures.selector],
+    [/does not support block volume/, cures.block],
+  ] as const;
+  return [refused(name, message.split(/": |desc = /).at(-1)!), explainBy(rules, message)].filter(Boolean).join(' ');
+}
+
 function explainPending(claim: Claim, facts: Facts): string | undefined {
   const { object, claim: texts } = failureTexts();
   const { volumeName, storageClassName = '' } = claim.spec;
@@ -52,8 +72,8 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   const last = events.at(-1)?.message ?? '';
   const users = usersOf(claim, facts);
   if (/waiting for first consumer/.test(last) && users.length === 0) return object.noConsumer;
-  const refusal = events.findLast(({ message = '' }) => /^failed to provision/.test(message))?.message;
-  if (refusal) return texts.refused(claim.metadata.name, refusal.split(/": |desc = /).at(-1)!);
+  const refusal = events.findLast(({ message = '' }) => /^failed to provision|does not support block volume/.test(message))?.message;
+  if (refusal) return explainRefusal(claim.metadata.name, refusal);
   // If a new volume is being provisioned, the existing volumes are irrelevant.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;
   // While the claim waits for its pod, check the volumes only if the scheduler reports that none is available.

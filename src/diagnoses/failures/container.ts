@@ -1,8 +1,10 @@
-/** Explains why a container can't start, has exited or isn't ready, from its status and its events. Pure. */
+/** Explains why a container can't start, has exited or isn't ready, from its status, its events and its log. Pure. */
 import type { Container, ContainerStatus } from '#api';
 import { initAndAppContainers, initAndAppStatuses, isCrashLooping, isSidecar } from '#rules';
 import { failureTexts } from '#texts/en/failures.ts';
 import type { EventObject, PodObject } from '../objects.ts';
+import { knownErrorIn } from './crash-log.ts';
+import type { Facts } from './diagnosis.ts';
 import { explainBy, latestEvent, referenceRules } from './messages.ts';
 
 /** A container, with its pod and the events that concern it. */
@@ -12,6 +14,7 @@ interface Subject {
   readonly status: ContainerStatus;
   readonly events: readonly EventObject[];
   readonly isInit: boolean;
+  readonly facts: Pick<Facts, 'log'>;
 }
 
 type Exit = NonNullable<NonNullable<ContainerStatus['state']>['terminated']>;
@@ -62,7 +65,10 @@ function probeFailure({ spec, events }: Subject, probe: string): string | undefi
   const port = String((httpGet ?? tcpSocket ?? grpc)?.port);
   const failure = events.findLast(({ reason, message }) => reason === 'Unhealthy' && message?.toLowerCase().startsWith(probe));
   if (!failure) return undefined;
-  if (exec) return texts.command((exec.command ?? []).join(' ').trim());
+  if (exec) {
+    const missing = [[/exec: "(.+?)": executable file not found/, texts.noProgram]] as const;
+    return explainBy(missing, failure.message) ?? texts.command((exec.command ?? []).join(' ').trim());
+  }
   const rules = [
     [/strconv\.Atoi/, texts.unknownPort(port)],
     [/connection refused/, texts.refused(port)],
@@ -94,14 +100,33 @@ function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): stri
   return failure ? texts.failing(name, `${probe}Probe`, failure) : texts.killed(name, `${probe}Probe`);
 }
 
+function explainStartError({ name, command: [program = ''] = [] }: Container, message: string | undefined): string {
+  const texts = failureTexts().exit;
+  const rules = [
+    [/environment variable "(.+?)": contains nul byte/, (variable: string) => texts.nulByte(name, variable)],
+    [/to rootfs at "(.+?)": not a directory/, (path: string) => texts.mountMismatch(name, path)],
+    [/not found|no such file/, /\S\s+\S/.test(program) ? texts.unsplit(name, program) : texts.notFound(name)],
+  ] as const;
+  return explainBy(rules, message) ?? texts.notStarted(name);
+}
+
+function explainError(subject: Subject, exitCode: number): string {
+  const texts = failureTexts().exit;
+  const { pod, spec, status, facts } = subject;
+  const isPrevious = !status.state?.terminated;
+  const error = knownErrorIn(facts.log?.(pod, spec.name, isPrevious) ?? '');
+  return error
+    ? `${texts.logged(spec.name, exitCode, error.line)} ${error.cure}`
+    : texts.error(spec.name, exitCode, logsCommand(subject, isPrevious));
+}
+
 function explainExit(subject: Subject, exit: Exit): string | undefined {
   const texts = failureTexts().exit;
   const { pod, spec, status, isInit } = subject;
   const { name } = spec;
   const [limit, podLimit] = [spec, pod.spec].map(({ resources }) => resources?.limits?.memory?.toString());
   if (exit.reason === 'OOMKilled') return podLimit && !limit ? texts.podOutOfMemory(name, podLimit) : texts.outOfMemory(name, limit);
-  if (exit.reason === 'StartError')
-    return /not found|no such file/.test(exit.message ?? '') ? texts.notFound(name) : texts.notStarted(name);
+  if (exit.reason === 'StartError') return explainStartError(spec, exit.message);
   // Give no explanation if the runtime lost track of the container, which usually means that its node restarted.
   if (exit.reason?.endsWith('Unknown')) return undefined;
   const kill = explainKill(subject, exit);
@@ -114,7 +139,7 @@ function explainExit(subject: Subject, exit: Exit): string | undefined {
     [SIGKILL]: texts.killed,
     [SIGTERM]: texts.terminated,
   };
-  return known[exit.exitCode]?.(name) ?? texts.error(name, exit.exitCode, logsCommand(subject, !status.state?.terminated));
+  return known[exit.exitCode]?.(name) ?? explainError(subject, exit.exitCode);
 }
 
 function explainRunning(subject: Subject): string | undefined {
@@ -141,7 +166,7 @@ function explainContainer(subject: Subject): (string | undefined)[] {
 }
 
 /** Explains each container's problem, init containers first. A ready container's earlier crash comes last. */
-export function explainContainers(pod: PodObject, podEvents: readonly EventObject[]): string[] {
+export function explainContainers(pod: PodObject, podEvents: readonly EventObject[], facts: Subject['facts'] = {}): string[] {
   const { initContainers = [] } = pod.spec;
   const statuses = initAndAppStatuses(pod.status);
   const isReady = ({ name }: Container): boolean => statuses.some((status) => status.name === name && status.ready);
@@ -150,7 +175,7 @@ export function explainContainers(pod: PodObject, podEvents: readonly EventObjec
     .flatMap((spec) => {
       const status = statuses.find(({ name }) => name === spec.name);
       const events = podEvents.filter(({ involvedObject }) => involvedObject?.fieldPath?.endsWith(`{${spec.name}}`));
-      return status ? explainContainer({ pod, spec, status, events, isInit: initContainers.includes(spec) }) : [];
+      return status ? explainContainer({ pod, spec, status, events, facts, isInit: initContainers.includes(spec) }) : [];
     })
     .flatMap((sentence) => sentence || []);
 }

@@ -43,6 +43,8 @@ export interface Facts {
   readonly foreignLeases?: readonly { readonly key: string }[];
   unitProblems?(machine: string): readonly management.UnitProblem[] | undefined;
   installation?(machine: string): management.Installation | undefined;
+  /** The last lines of a container's log. `isPrevious` asks for the run before its latest restart. */
+  log?(pod: PodObject, container: string, isPrevious: boolean): string | undefined;
   list<T extends KubeObject>(kind: Kind): readonly T[] | undefined;
   port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined;
 }

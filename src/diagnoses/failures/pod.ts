@@ -49,7 +49,7 @@ function explainOnNode(pod: PodObject, facts: Facts): string[] {
   // Skip the warnings that begin with "The field", which are notices about the spec and don't explain why a pod isn't ready.
   const aboutFailures = events.filter(({ message = '' }) => !/^The field\b/.test(message));
   const isPrepared = phase !== 'Pending' || isConditionTrue(conditions, 'PodReadyToStartContainers');
-  const texts = [...(isPrepared ? [] : explainSetup(pod, events, facts)), ...explainContainers(pod, events)];
+  const texts = [...(isPrepared ? [] : explainSetup(pod, events, facts)), ...explainContainers(pod, events, facts)];
   const isLimited = !isReady && latestEvent(aboutFailures, /^LabLimitation$/);
   return isLimited ? texts.map((text) => `${text} ${failureTexts().pod.labLimit}`) : texts;
 }

@@ -4,7 +4,7 @@ import { hasSchedulerReason, isControlPlaneNode, isTolerated, schedulerVerdictOf
 import { failureTexts } from '#texts/en/failures.ts';
 import { isActive } from '../cluster-summary.ts';
 import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
-import { claimsOf, diagnoseClaim } from './claim.ts';
+import { claimsOf, diagnoseClaim, explainTaken } from './claim.ts';
 import { codeList, diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
 import { explainZone } from './disk.ts';
 import { amountText, unrequestedOn, requestOf, unmetLabels, untoleratedTaint } from './node-fit.ts';
@@ -152,7 +152,8 @@ export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
   const { reasons } = schedulerVerdictOf(pod);
   if (hasSchedulerReason(reasons, 'claimUnbound'))
     return [...claimsOf(pod, facts).flatMap((claim) => diagnoseClaim(claim, facts)), ...about(texts.unbound)];
-  const general = reasons.map(explainForAllNodes).find(Boolean);
+  const taken = hasSchedulerReason(reasons, 'claimTaken') ? explainTaken(pod, facts) : undefined;
+  const general = taken ?? reasons.map(explainForAllNodes).find(Boolean);
   const [nodes, pods] = [facts.list<NodeObject>('Node'), facts.list<PodObject>('Pod')];
   if (general || !nodes?.length || !pods) return about(general);
   const rejection = { pod, nodes, pods, reasons };

@@ -71,6 +71,7 @@ function explainPort(
   if (!state) return undefined;
   if (state.policies?.allows === 'none')
     return texts.blocked(name, number, codeList(state.policies.names.map((key) => key.split('/').at(-1)!)));
+  if (state.isLoopbackOnly) return texts.loopback(name, number, pod.metadata.name);
   // Don't report the port if the image is unknown, because the lab doesn't know which ports it listens on.
   if (state.listening.includes(number) || podSimulation(pod) === 'unchecked') return undefined;
   // Don't report the TCP port of kube-dns, because the lab's CoreDNS answers only over UDP.

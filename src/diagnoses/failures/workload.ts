@@ -58,6 +58,8 @@ function explainAdmission(message: string | undefined): string {
     [/violates PodSecurity "(\w+)/, texts.podSecurity],
     [/failed calling webhook "(.+?)"/, texts.webhookDown],
     [/(?:admission webhook|ValidatingAdmissionPolicy) ["'](.+?)["']/, texts.policy],
+    [/privileged: Forbidden: disallowed by cluster policy/, texts.privileged],
+    [/ is invalid: \[?(\S+): /, texts.invalid],
     ...referenceRules(),
   ] as const;
   return explainBy(rules, message) ?? texts.other;

@@ -17,27 +17,19 @@ import {
   type Release,
   type ResolvedImage,
 } from '#containerd/oci';
-import type { OldBehavior } from '#releases';
 import type { CatalogImage, ImageVariant } from './catalog-image.ts';
 import { layerEntries } from './layer.ts';
 import { isPrivate, isRegistry, servedReference } from './registries.ts';
 import { allReleases, releaseOfTag } from './version-lines.ts';
 
 /** Makes an image that the catalog doesn't list. `find` resolves its base image. */
-export type AssembleImage = (
-  reference: ImageReference,
-  custom: CustomImage,
-  find: (reference: string) => ResolvedImage,
-  oldBehaviors?: readonly OldBehavior[],
-) => ResolvedImage;
+export type AssembleImage = (reference: ImageReference, custom: CustomImage, find: (reference: string) => ResolvedImage) => ResolvedImage;
 
 export interface CatalogOptions {
   readonly sources?: ImageSources | undefined;
   readonly assemble?: AssembleImage;
   /** Returns a generic placeholder image for a repository that isn't in the catalog. */
-  readonly fallback?: (reference: ImageReference, oldBehaviors?: readonly OldBehavior[]) => CatalogImage | undefined;
-  /** The cluster's rows of the compatibility table, which are passed on to `fallback`. */
-  readonly oldBehaviors?: readonly OldBehavior[];
+  readonly fallback?: (reference: ImageReference) => CatalogImage | undefined;
   /** More images, in parts that are loaded one after another until the requested image is found. Only the last part may have `fallback` and `assemble`. */
   readonly lazy?: readonly Importer<{ readonly images: readonly CatalogImage[] } & Pick<CatalogOptions, 'fallback' | 'assemble'>>[];
 }
@@ -97,7 +89,7 @@ const ASSEMBLED_MAX = 16;
 
 /** Creates a catalog. If two images have the same repository, the later one wins. */
 export function createCatalog(images: readonly CatalogImage[], options: CatalogOptions = {}): Catalog {
-  const { oldBehaviors, sources, lazy = [] } = options;
+  const { sources, lazy = [] } = options;
   let { fallback, assemble } = options;
   const byRepository = new Map(images.map((image) => [image.repository, image]));
   const unloaded = new Set(lazy);
@@ -109,7 +101,7 @@ export function createCatalog(images: readonly CatalogImage[], options: CatalogO
     const reference = referenceOf(text);
     const served = servedReference(reference);
     if (isPrivate(repositoryOf(served))) throw accessDenied(reference);
-    const image = byRepository.get(repositoryOf(served)) ?? fallback?.(served, oldBehaviors);
+    const image = byRepository.get(repositoryOf(served)) ?? fallback?.(served);
     if (!image) throw unknownRepository(reference);
     const release = releaseOf(image, reference, crypto);
     if (!release) throw notFound(reference);
@@ -123,7 +115,7 @@ export function createCatalog(images: readonly CatalogImage[], options: CatalogO
     const reference = referenceOf(text);
     if (!custom.built && isUnpublished(custom.settings)) throw notFound(reference);
     const key = JSON.stringify([text, custom.built?.id, custom.settings]);
-    const known = assembled.get(key) ?? assemble!(reference, custom, (base) => lookUp(base, crypto), oldBehaviors);
+    const known = assembled.get(key) ?? assemble!(reference, custom, (base) => lookUp(base, crypto));
     if (assembled.size >= ASSEMBLED_MAX) assembled.clear();
     assembled.set(key, known);
     return known;

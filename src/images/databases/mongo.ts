@@ -1,6 +1,5 @@
 /** A single MongoDB server with users and collections. Replica sets aren't simulated, and every user has full access. */
 import type { Process } from '#host';
-import { mistakeWarning, releaseOf } from '#releases';
 import { isConfigured } from '../facts/settings.ts';
 import { readHints, startsDirectly } from '../stand-in/hints.ts';
 import { readServerFlags } from './command-line.ts';
@@ -89,10 +88,6 @@ async function bindAddress(process: Process, { publisher, facts }: Edition, vers
     ? /^(localhost|127\.0\.0\.1)$/.test(given)
     : parseFloat(version) >= 3.6 && startsDirectly(readHints(process.files), 'mongod');
   if (!isLocal) return undefined;
-  if (releaseOf(process).keeps('mongodOnAllAddresses')) {
-    await print(process, `Warning: ${mistakeWarning('without --bind_ip_all, mongod listens only on localhost')}`);
-    return undefined;
-  }
   await print(process, 'This server is bound to localhost. Remote systems will be unable to connect to this server.');
   return '127.0.0.1';
 }

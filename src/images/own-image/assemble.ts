@@ -17,7 +17,6 @@ import {
   type ResolvedImage,
 } from '#containerd/oci';
 import { RpcError, type Program } from '#host';
-import type { OldBehavior } from '#releases';
 import { baseName } from '#shell';
 import { listenOn } from '../base/http-server.ts';
 import type { AssembleImage } from '../catalog/catalog.ts';
@@ -37,8 +36,8 @@ const SCRATCH: ResolvedImage = { image: { repository: 'scratch', sizeBytes: 0, p
 
 const APPLICATION_BYTES = 8_388_608;
 
-const generic = (oldBehaviors: readonly OldBehavior[], variation: Variation): ResolvedImage => ({
-  image: standInFor(GENERIC, oldBehaviors, variation),
+const generic = (variation: Variation): ResolvedImage => ({
+  image: standInFor(GENERIC, variation),
   release: { version: 'latest', tags: [] },
 });
 
@@ -74,8 +73,8 @@ function withoutShell({ image, release }: ResolvedImage): ResolvedImage {
   };
 }
 
-function described(definition: ImageDefinition, ports: readonly number[], oldBehaviors: readonly OldBehavior[]): ResolvedImage {
-  const { image, release } = generic(oldBehaviors, { replaced: { server: courseApplication(definition, ports) } });
+function described(definition: ImageDefinition, ports: readonly number[]): ResolvedImage {
+  const { image, release } = generic({ replaced: { server: courseApplication(definition, ports) } });
   const own = { annotations: { [ANNOTATION_DESCRIBED]: 'true' }, sizeBytes: APPLICATION_BYTES, usage: { cpuMillis: 0, memoryBytes: 0 } };
   const whole = { image: { ...image, ...own }, release };
   return definition['shell'] === 'false' ? withoutShell(whole) : whole;
@@ -85,14 +84,14 @@ const tcpPortsOf = (built: BuiltImage | undefined): number[] =>
   (built?.config.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
 
 /** Returns the image whose programs a built image runs. */
-function baseOf(name: ImageReference, built: BuiltImage, base: ResolvedImage, oldBehaviors: readonly OldBehavior[]): ResolvedImage {
+function baseOf(name: ImageReference, built: BuiltImage, base: ResolvedImage): ResolvedImage {
   if (!built.standIn) return base;
   const replaced = { repository: repositoryOf(name), tag: name.tag ?? 'latest', ports: tcpPortsOf(built) };
   const variation = { replaced, programDirectories: built.standIn.programDirectories };
-  if (isStandIn(base.image)) return { ...base, image: standInFor(parseReference(built.base!), oldBehaviors, variation) };
+  if (isStandIn(base.image)) return { ...base, image: standInFor(parseReference(built.base!), variation) };
   // A server such as nginx still runs, with placeholders for the files that the lab couldn't compile.
   if (base.image.exposedPorts?.length) return { ...base, image: { ...base.image, annotations: { [ANNOTATION_SIMULATED]: 'true' } } };
-  return generic(oldBehaviors, variation);
+  return generic(variation);
 }
 
 function configOf(built: BuiltImage): Partial<Image> {
@@ -102,7 +101,7 @@ function configOf(built: BuiltImage): Partial<Image> {
   return { env, entrypoint, cmd, workingDir, volumes, exposedPorts: tcpPortsOf(built), ...account };
 }
 
-export const assembleImage: AssembleImage = (name, custom, find, oldBehaviors = []) => {
+export const assembleImage: AssembleImage = (name, custom, find) => {
   const stored = custom.built?.read();
   // A built image that the lab can run is used as it is. For any other, the course says what it does.
   const ofCourse = stored && (!stored.standIn || isUnpublished(custom.settings)) ? undefined : custom.settings;
@@ -113,8 +112,8 @@ export const assembleImage: AssembleImage = (name, custom, find, oldBehaviors = 
     throw new RpcError('Unknown', `like can't be combined with ${Object.keys(others).join(', ')}`);
   let base: ResolvedImage;
   if (like !== undefined) base = find(like);
-  else if (settings) base = described(settings, tcpPortsOf(built), oldBehaviors);
-  else base = baseOf(name, built!, built!.base === undefined ? SCRATCH : find(built!.base), oldBehaviors);
+  else if (settings) base = described(settings, tcpPortsOf(built));
+  else base = baseOf(name, built!, built!.base === undefined ? SCRATCH : find(built!.base));
   const { applyDefinition: _apply, envOfVersion: _env, inPodNetwork, ...inherited } = base.image;
   const digest = stored?.id ?? name.digest;
   const config = built && configOf(built);

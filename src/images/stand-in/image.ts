@@ -4,7 +4,6 @@
  * Read commands.ts next, and then server.ts.
  */
 import { executablesOf, repositoryOf, type ImageFile, type ImageReference, type Release } from '#containerd/oci';
-import type { OldBehavior } from '#releases';
 import { baseName, executableText, resolvePath } from '#shell';
 import type { CatalogImage } from '../catalog/catalog-image.ts';
 import { softwareOf } from '../databases/index.ts';
@@ -66,8 +65,8 @@ function withoutLackingTools(programs: CatalogImage['programs'], facts: ImageFac
 }
 
 /** Builds the generic replacement for an image that isn't in the catalog. Returns undefined if the repository doesn't exist. */
-export const standInImage = (reference: ImageReference, oldBehaviors: readonly OldBehavior[] = []): CatalogImage | undefined =>
-  isPublished(reference) ? standInFor(reference, oldBehaviors) : undefined;
+export const standInImage = (reference: ImageReference): CatalogImage | undefined =>
+  isPublished(reference) ? standInFor(reference) : undefined;
 
 /** How an image that is built on a stand-in differs from it. */
 export interface Variation {
@@ -81,7 +80,7 @@ function withPrograms(facts: ImageFacts | undefined, { programDirectories: more 
   return facts && more ? { ...facts, programDirectories: [...(facts.programDirectories ?? []), ...more] } : facts;
 }
 
-export function standInFor(reference: ImageReference, oldBehaviors: readonly OldBehavior[], variation: Variation = {}): CatalogImage {
+export function standInFor(reference: ImageReference, variation: Variation = {}): CatalogImage {
   const { registry, path, digest } = reference;
   const tag = reference.tag ?? 'latest';
   const onHub = registry === 'docker.io' ? path : '';
@@ -89,14 +88,13 @@ export function standInFor(reference: ImageReference, oldBehaviors: readonly Old
   const repository = repositoryOf(reference);
   const release: Release = { version: tag, tags: [tag], ...(digest !== undefined && { digest }) };
   const row = withPrograms(imageFactsOf(`${repository}:${tag}`), variation);
-  const keepsForeign = oldBehaviors.includes('foreignImagePrograms');
-  const facts = row && !keepsForeign ? withoutForeignBinaries(row) : row;
+  const facts = row && withoutForeignBinaries(row);
   const ports = facts ? facts.ports : knownPorts(onHub || repository);
   // Treat an image that is known to have no ports as an interpreter. It starts a shell, which exits at once without a terminal.
   const isInterpreter = knownPorts(onHub)?.length === 0;
   const version = versionOf(tag, versions);
   const database = softwareOf(repository, version, facts);
-  const software = database && { ...database, tools: () => toolsOfVersion(database.tools(), facts, keepsForeign) };
+  const software = database && { ...database, tools: () => toolsOfVersion(database.tools(), facts) };
   const application = unknownCommand(
     { repository, tag, version, software, facts, ports: ports ?? [], ...variation.replaced },
     () => programs,
@@ -130,7 +128,7 @@ export function standInFor(reference: ImageReference, oldBehaviors: readonly Old
     sizeBytes: SIZE_BYTES,
     annotations: { [ANNOTATION_SIMULATED]: 'true', ...(facts && { [ANNOTATION_CHECKED]: 'true' }) },
     ...(config ?? guessed),
-    setUpContainer: containerSetup(programs, fallback, facts, oldBehaviors),
+    setUpContainer: containerSetup(programs, fallback, facts),
     env: { ...facts?.env, ...software?.env },
     files: facts ? { ...software?.files, ...config?.files, ...binaryFiles(facts, Object.keys(simulated)) } : guessedFiles,
     usage: IDLE_USAGE,

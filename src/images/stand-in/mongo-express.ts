@@ -3,7 +3,6 @@
  * continues even if that host never responds. The application then prefers ME_CONFIG_MONGODB_SERVER.
  */
 import { DnsError, lookUp, NetworkError, type Process } from '#host';
-import { mistakeWarning, releaseOf } from '#releases';
 import { setting } from '../databases/software.ts';
 
 const ATTEMPTS_MAX = 10;
@@ -26,15 +25,15 @@ async function connectionError(process: Process, host: string, port: string): Pr
   }
 }
 
-/** Waits until the port accepts connections, and returns whether it did in time. */
-async function waitForPort(process: Process, host: string, port: string): Promise<boolean> {
+/** Waits until the port accepts connections, or gives up. */
+async function waitForPort(process: Process, host: string, port: string): Promise<void> {
   const { clock, stdout, stderr } = process;
   await stdout.write(`Waiting for ${host}:${port}...\n`);
   for (let attempt = 1; ; attempt++) {
     const error = await connectionError(process, host, port);
-    if (!error) return true;
+    if (!error) return;
     await stderr.write(error);
-    if (attempt === ATTEMPTS_MAX) return false;
+    if (attempt === ATTEMPTS_MAX) return;
     await clock.sleep(RETRY_MS);
     const date = new Date(clock.wallMs()).toUTCString().replace(/(\w+), (\d+) (\w+) (\d+) (\S+) GMT/, '$1 $3 $2 $5 UTC $4');
     await stdout.write(`${date.replace(/ 0(?=\d )/, '  ')} retrying to connect to ${host}:${port} (${attempt + 1}/${ATTEMPTS_MAX})\n`);
@@ -53,14 +52,7 @@ export async function prepareMongoExpress(process: Process): Promise<Process['en
   if (!host) return process.env;
   const hasFile = env['ME_CONFIG_MONGODB_URL_FILE'] ?? process.files.stat('/app/config.js');
   const usesUrl = !setting(process, 'ME_CONFIG_MONGODB_SERVER') && !hasFile;
-  const waiting = waitForPort(process, host, port);
-  if (releaseOf(process).keeps('mongoExpressWithoutDatabase')) {
-    void waiting.then(async (isReachable) => {
-      if (usesUrl && !isReachable) await process.stderr.write(`Warning: ${mistakeWarning(`mongo-express can't reach ${host}:${port}`)}\n`);
-    });
-    return usesUrl ? process.env : env;
-  }
-  await waiting;
+  await waitForPort(process, host, port);
   if (!usesUrl) return env;
   const login = { ME_CONFIG_MONGODB_ADMINUSERNAME: unescaped(user ?? ''), ME_CONFIG_MONGODB_ADMINPASSWORD: unescaped(password) };
   return { ...env, ...login, ME_CONFIG_MONGODB_SERVER: `${host}:${port}` };

@@ -22,8 +22,6 @@ export interface PodHints {
   readonly variables?: readonly string[] | undefined;
   /** The commands of the exec probes and lifecycle hooks as one string. */
   readonly checks: string;
-  /** The program that each exec probe starts, directly or as the first word after a shell's `-c`. */
-  readonly checkedPrograms?: readonly string[];
   /** The HTTP paths and commands of the liveness and startup probes, whose failure kills the container. */
   readonly vitalChecks: string;
   /** The paths at which ConfigMaps are mounted. */
@@ -85,7 +83,6 @@ export function podHints({ metadata, spec }: Pod, container: Container): PodHint
     entrypoint: container.command?.[0],
     variables: container.envFrom?.length ? undefined : (container.env ?? []).map((variable) => variable.name),
     checks: [...probes, lifecycle?.postStart, lifecycle?.preStop].flatMap((action) => action?.exec?.command ?? []).join(' '),
-    checkedPrograms: probes.flatMap(({ exec }) => /^(?:\S*sh -\w*c\s+)?(\S+)/.exec(exec?.command?.join(' ') ?? '')?.[1] ?? []),
     vitalChecks: [livenessProbe, startupProbe].flatMap((probe) => probe?.httpGet?.path ?? probe?.exec?.command ?? []).join(' '),
     configPaths: pathsOf(configMaps),
     volumePaths: pathsOf(volumes.filter((volume) => !configMaps.includes(volume) && !(volume.emptyDir && isOnlyContainer))),

@@ -1,6 +1,5 @@
 /** The settings with which the official database images refuse to start. Most of them worked in an earlier version of the image. */
 import { cleanPath, isCapable, type Process } from '#host';
-import { mistakeWarning, releaseOf } from '#releases';
 import { settingsOf } from '../facts/settings.ts';
 import { startsDirectly, type Hints } from './hints.ts';
 
@@ -138,9 +137,7 @@ export async function checkSettings(
   const number = FROZEN_TAG.test(tag) ? 0 : parseFloat(version);
   for (const { image, since, before = Infinity, exitCode, error } of REFUSED_SETTINGS) {
     const message = name === image && number >= since && number < before && error(process, hints);
-    if (!message) continue;
-    if (!releaseOf(process).keeps('refusedImageSettings')) return process.stderr.write(`${message}\n`).then(() => exitCode);
-    await process.stderr.write(`Warning: ${mistakeWarning(message.replace(/\s+/g, ' ').replace(/\.$/, ''))}\n`);
+    if (message) return process.stderr.write(`${message}\n`).then(() => exitCode);
   }
   return undefined;
 }

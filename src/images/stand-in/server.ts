@@ -3,7 +3,6 @@
  * services that it's configured with, and logs that it's simulated.
  */
 import type { Process, Program } from '#host';
-import { releaseOf } from '#releases';
 import { untilTerminated } from '../base/http-server.ts';
 import type { Software } from '../databases/index.ts';
 import type { ImageFacts } from '../facts/index.ts';
@@ -12,7 +11,6 @@ import { checkStartup } from '../facts/startup.ts';
 import { isListed } from './binaries.ts';
 import { demoOf } from './demos.ts';
 import { CALLS_PER_REQUEST_MAX, createDependencies, type Dependencies } from './dependencies.ts';
-import { foreignProgramWarning } from './foreign-programs.ts';
 import { configFiles, type Hints } from './hints.ts';
 import { prepareMongoExpress } from './mongo-express.ts';
 import { namedServices, settingsOfArguments, type NamedService } from './named-services.ts';
@@ -80,16 +78,6 @@ async function servicesOf(process: Process, repository: string, facts: ImageFact
   );
 }
 
-/**
- * Logs a warning for each program that the container or its probes use, but that the real image lacks. The server logs it,
- * because nobody sees the output of a probe that passes.
- */
-async function warnOfForeignPrograms(process: Process, { facts }: ReplacedImage, { checkedPrograms: programs }: Hints): Promise<void> {
-  const { name, stderr } = process;
-  const commands = releaseOf(process).keeps('foreignImagePrograms') ? new Set([name, ...(programs ?? [])]) : [];
-  for (const warning of [...commands].flatMap((command) => foreignProgramWarning(facts, command) ?? [])) await stderr.write(warning);
-}
-
 /** Serves until SIGTERM or SIGINT. In an init container or a Job, it calls its services once and exits with 0. */
 export async function serve(process: Process, original: ReplacedImage, hints: Hints): Promise<number> {
   const { repository, tag, ports: usual, software } = original;
@@ -104,7 +92,6 @@ export async function serve(process: Process, original: ReplacedImage, hints: Hi
   await print(
     `the lab has no program for the image ${image}. ${software ? `A small ${software.name}` : 'This generic server'} stands in for it`,
   );
-  await warnOfForeignPrograms(process, original, hints);
   if (hints.isOneShot) {
     await dependencies.poll();
     await print(`${process.name} counts as done; none of its work was carried out`);

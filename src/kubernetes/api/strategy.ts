@@ -1,5 +1,5 @@
 // The generic part of creating and updating objects (rest.BeforeCreate, rest.BeforeUpdate) around a kind's own strategy.
-import { deepCopy, formatTime, semanticEqual, type FieldError, type KubeObject, type ObjectMeta } from '#apimachinery';
+import { formatTime, semanticEqual, type FieldError, type KubeObject, type ObjectMeta } from '#apimachinery';
 import type { Release } from '#releases';
 import { templateWarnings } from './core/pod-warnings.ts';
 import { equalAs } from './schema/semantic-equality.ts';
@@ -7,7 +7,6 @@ import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
-import { checkWithLegacyFallback } from './legacy-validation-fallback.ts';
 import { rewordFor } from './error-wording.ts';
 
 const tracksGeneration = (
@@ -38,12 +37,6 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.deletionGracePeriodSeconds;
   delete metadata.generation;
   if (tracksGeneration(kind.strategy, context)) metadata.generation = 1;
-  // Keep an unprepared copy for the fallback's retries. Preparing isn't idempotent: each run adds a pod's matchLabelKeys to its selectors.
-  const original = kind.strategy.prepareForCreate && context.release.keeps('olderValidation') ? deepCopy(object) : object;
-  return checkWithLegacyFallback(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
-}
-
-function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
   if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
@@ -67,16 +60,6 @@ function changesDesiredState<T extends KubeObject>(kind: Kind<T>, object: T, old
  * the validation errors.
  */
 export function beforeUpdate<T extends KubeObject>(
-  kind: Kind<T>,
-  object: T,
-  old: T,
-  context: StrategyContext,
-  subresource?: Subresource<T>,
-): FieldError[] {
-  return checkWithLegacyFallback(object, context, (each, eachContext) => checkUpdate(kind, each, old, eachContext, subresource));
-}
-
-function checkUpdate<T extends KubeObject>(
   kind: Kind<T>,
   object: T,
   old: T,

@@ -1,5 +1,5 @@
 /** Declares the flags that Kubernetes' components share, with the types that their real `--help` shows, and parses a command line. */
-import { availableIn, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
+import { availableIn, type Availability, type Release } from '#releases';
 import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 
 export const COMPONENT_FLAGS: FlagNames = Object.freeze({
@@ -70,22 +70,14 @@ const CHANGED_FLAGS: readonly (Availability & { readonly components: readonly st
   },
 ];
 
-const changedFlagsOf = (component: string, release: Release): (FlagSpec & Availability)[] =>
-  availableIn(release, CHANGED_FLAGS).flatMap(({ components, flags, until }) =>
-    components.includes(component) ? declareFlags(flags).map((spec) => ({ ...spec, until })) : [],
-  );
+const changedFlagsOf = (component: string, release: Release): FlagSpec[] =>
+  availableIn(release, CHANGED_FLAGS).flatMap(({ components, flags }) => (components.includes(component) ? declareFlags(flags) : []));
 
 /** Returns every flag that a component accepts in a release. */
 export const componentFlagSpecs = (component: string, release: Release, tables: readonly FlagNames[]): FlagSpec[] => [
   ...[COMPONENT_FLAGS, ...tables].flatMap(declareFlags),
   ...changedFlagsOf(component, release),
 ];
-
-/** Returns the warnings about removed flags that still work. */
-export function removedFlagWarnings(component: string, release: Release, { names }: Flags): string[] {
-  const removed = changedFlagsOf(component, release).filter((flag) => names.includes(flag.name) && isRemovedIn(release, flag));
-  return removed.map(({ name, until }) => removalWarning(`The flag --${name}`, until!));
-}
 
 /**
  * Drops the program's own name if it's the first argument. Manifests may start `args` with it, because the real images run whatever comes

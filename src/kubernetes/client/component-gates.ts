@@ -2,36 +2,26 @@
 import { familyText } from '#host';
 import { gatesOf, switchGates, type Release } from '#releases';
 import { errorMessage, parseGoBool, type Flags } from '#stdlib';
-import { removedFlagWarnings } from './component-flags.ts';
 
-/** Parses one `name=value` pair. If it's malformed, this only warns, so that a saved cluster with such a flag still starts. */
-function parseGate(pair: string, warn: (message: string) => void): [string, boolean][] {
+/** Parses one `name=value` pair. Throws the real component's error if it's malformed. */
+function parseGate(pair: string): [string, boolean] {
   const [name = '', value] = pair.split(/=(.*)/).map((part) => part.trim());
+  if (value === undefined) throw new Error(`missing bool value for ${name}`);
   try {
-    return [[name.replace(/^(kube)?:/, ''), parseGoBool(value ?? '')]];
-  } catch (error) {
-    const problem =
-      value === undefined ? `missing bool value for ${name}` : `invalid value of ${name}=${value}, err: ${errorMessage(error)}`;
-    warn(`Ignoring a feature gate: ${problem}. A real component would refuse to start.`);
-    return [];
+    return [name.replace(/^(kube)?:/, ''), parseGoBool(value)];
+  } catch (cause) {
+    throw new Error(`invalid value of ${name}=${value}, err: ${errorMessage(cause)}`, { cause });
   }
 }
 
 /**
- * Returns the release with this component's feature gates applied. `--feature-gates` overrides the gates in its configuration file. It also
- * warns about removed flags that still work. Throws the real component's error for a gate that only another release has.
+ * Returns the release with a component's feature gates applied. `--feature-gates` overrides the gates in its configuration file. Throws
+ * the real component's error for a gate that only another release has.
  */
-export function configuredRelease(
-  component: string,
-  release: Release,
-  flags: Flags,
-  warn: (message: string) => void,
-  fileGates: object = {},
-): Release {
-  for (const warning of removedFlagWarnings(component, release, flags)) warn(warning);
+export function configuredRelease(release: Release, flags: Flags, warn: (message: string) => void, fileGates: object = {}): Release {
   const given = flags.list('feature-gates').join(',').split(',').filter(Boolean);
   const pairs = [...Object.entries(fileGates).map(([name, value]) => `${name}=${value ?? false}`), ...given];
-  return switchGates(release, new Map(pairs.flatMap((pair) => parseGate(pair, warn))), warn);
+  return switchGates(release, new Map(pairs.map(parseGate)), warn);
 }
 
 /** Returns the metric that lists a component's gates. */

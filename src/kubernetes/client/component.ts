@@ -211,7 +211,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
   if (component.releasesLease || process.pid === 1)
     for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
-    const release = configuredRelease(component.name, releaseOf(process), flags, (warning) => telemetry.log('warning', warning));
+    const release = configuredRelease(releaseOf(process), flags, (warning) => telemetry.log('warning', warning));
     const [path, server] = [flags.get('kubeconfig'), flags.get('master')];
     if (!path && !server && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');

@@ -40,7 +40,6 @@ export * from './credential-files.ts';
 export * from './known-pod.ts';
 export * from './klog.ts';
 export * from './refused-credentials.ts';
-export * from './login-kubeconfig.ts';
 export * from './component.ts';
 export { leaderElect } from './leader-election.ts';
 export * from './discovery.ts';

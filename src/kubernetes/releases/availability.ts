@@ -9,14 +9,9 @@ export interface Availability {
   readonly until?: Change | undefined;
 }
 
-/**
- * Whether the real release has removed the entry. If the cluster keeps `removedFeatures`, the entry still works, but is hidden from the
- * help and causes a warning.
- */
+/** Whether the release has removed the entry. */
 export const isRemovedIn = (release: Release, { until }: Availability): boolean => until !== undefined && release.has(until);
 
 /** Returns the entries that a program of this release accepts. */
 export const availableIn = <T extends Availability>(release: Release, entries: readonly T[]): T[] =>
-  entries.filter(
-    (entry) => (!entry.since || release.has(entry.since)) && (release.keeps('removedFeatures') || !isRemovedIn(release, entry)),
-  );
+  entries.filter((entry) => (!entry.since || release.has(entry.since)) && !isRemovedIn(release, entry));

@@ -1,7 +1,7 @@
 /** A component's feature gates start from its release's defaults. Switching one changes the result of `has` in that component only. */
 import { FEATURE_GATES } from './changes/feature-gates.ts';
 import { GATE_NAMES } from './gate-names.ts';
-import { removalWarning, type Release } from './release.ts';
+import type { Release } from './release.ts';
 import { MINORS } from './table.ts';
 
 interface Gate {
@@ -31,14 +31,11 @@ export function gatesOf(release: Release): Map<string, Gate> {
 }
 
 /**
- * Returns the warning for a gate that this release lacks. If another release has the gate, it throws the real component's error instead,
- * unless a stored cluster may rely on the gate.
+ * Throws the real component's error for a gate that only another of the lab's releases has. Any other name gets a warning, because it may
+ * be a gate of an older version that this release stands in for.
  */
 function missingGateWarning(release: Release, name: string): string {
-  const rows = tableRows().filter(({ names }) => names.includes(name));
-  if (rows.length > 0 && !release.keeps('foreignFeatureGates')) throw new Error(`unrecognized feature gate: ${name}`);
-  const removal = rows.find(({ state, minor }) => state === 'removed' && release.includes(minor));
-  if (removal) return removalWarning(`The feature gate ${name}`, removal.minor);
+  if (tableRows().some(({ names }) => names.includes(name))) throw new Error(`unrecognized feature gate: ${name}`);
   return `Kubernetes ${release.minor} has no feature gate ${name}. A real component would refuse to start.`;
 }
 

@@ -3,7 +3,6 @@
  * versions. Start with release.ts.
  */
 export * from './availability.ts';
-export * from './compatibility.ts';
 export * from './gates.ts';
 export * from './nearest.ts';
 export * from './profiles.ts';

@@ -9,7 +9,6 @@ import { KUBEADM_CHANGES } from './changes/kubeadm.ts';
 import { KUBECTL_CHANGES } from './changes/kubectl.ts';
 import { SCHEMA_CHANGES } from './changes/schema.ts';
 import { FEATURE_GATES } from './changes/feature-gates.ts';
-import type { OldBehavior } from './compatibility.ts';
 import { MINORS, RELEASES, UNVERSIONED, type Minor, type ReleaseRow } from './table.ts';
 
 const CHANGES = {
@@ -33,8 +32,6 @@ export interface Release extends ReleaseRow {
   /** The feature gates that a component has set to something other than their default. */
   readonly switchedGates?: ReadonlyMap<string, boolean>;
   has(change: Change): boolean;
-  /** Whether the cluster gets this row of the compatibility table. */
-  keeps(behavior: OldBehavior): boolean;
   /**
    * Whether this release is `minor` or later. Use it only for data that records its own first release, such as the schema. Prefer `has`.
    */
@@ -46,14 +43,13 @@ const numberOf = (version: string): number => Number(version.split('.')[1]);
 /**
  * Returns the release for a minor version such as `1.34`, or for a full version. An unsupported version behaves like the nearest release.
  */
-export function releaseNamed(name: string = UNVERSIONED, _oldBehaviors: readonly OldBehavior[] = []): Release {
+export function releaseNamed(name: string = UNVERSIONED): Release {
   const minor = MINORS.findLast((each) => numberOf(each) <= numberOf(name)) ?? UNVERSIONED;
   const row = RELEASES[minor];
   const included = MINORS.slice(0, MINORS.indexOf(minor) + 1);
   return {
     minor,
     version: name === minor ? `v${minor}.${row.patch}` : name.replace(/^v?/, 'v'),
-    keeps: () => false,
     has: (change) => included.includes(CHANGES[change]),
     includes: (other) => included.includes(other),
     ...row,
@@ -63,7 +59,6 @@ export function releaseNamed(name: string = UNVERSIONED, _oldBehaviors: readonly
 /** What a machine is told about its cluster at each boot. Its operating system passes this on without reading it. */
 export interface InstalledSettings {
   readonly kubernetesVersion?: string | undefined;
-  readonly oldBehaviors?: readonly OldBehavior[] | undefined;
 }
 
 interface ProcessInfo {
@@ -73,8 +68,8 @@ interface ProcessInfo {
 
 /** Returns a process's release: the one that its image or package sets, or else the one that its machine was installed with. */
 export function releaseOf({ env, installation }: ProcessInfo): Release {
-  const { kubernetesVersion, oldBehaviors }: InstalledSettings = installation?.settings ?? {};
-  return releaseNamed(env[RELEASE_VARIABLE] ?? kubernetesVersion, oldBehaviors);
+  const { kubernetesVersion }: InstalledSettings = installation?.settings ?? {};
+  return releaseNamed(env[RELEASE_VARIABLE] ?? kubernetesVersion);
 }
 
 /** Returns the release that a process's machine was installed with, whatever the process's own version. */
@@ -84,33 +79,6 @@ export const installedRelease = ({ installation }: ProcessInfo): Release => rele
 export function etcdVersionOf({ images }: Release): { version: string; minor: string } {
   const version = images.etcd.replace(/-\d+$/, '');
   return { version, minor: version.replace(/\.\d+$/, '') };
-}
-
-/** The warning for a removed feature that the cluster keeps. */
-export const removalWarning = (what: string, change: Change | Minor): string =>
-  `${what} was removed with Kubernetes ${change in RELEASES ? change : CHANGES[change as Change]}. It still works here because this cluster names no kubernetesVersion.`;
-
-/** The warning for a request that only an older release accepts. */
-export const refusalWarning = (problem: string, change: Change): string =>
-  `Kubernetes ${CHANGES[change]} and later refuse this: ${problem}. It's accepted here because this cluster names no kubernetesVersion.`;
-
-/** The warning for a mistake that the cluster still accepts. */
-export const mistakeWarning = (problem: string): string =>
-  `This fails on a real cluster: ${problem}. It still works here, but not in a new cluster that names a kubernetesVersion.`;
-
-/**
- * If a failed command's output mentions an older release than the cluster's default one, returns a note on how to open the lab with that
- * release. Otherwise returns ''.
- */
-export function olderReleaseNote(process: ProcessInfo, text: string): string {
-  const release = installedRelease(process);
-  if (!release.keeps('olderReleaseNote')) return '';
-  const { minor } = release;
-  const mentioned: readonly string[] = text.match(/(?<![\d.])1\.\d+/g) ?? [];
-  const older = MINORS.slice(0, MINORS.indexOf(minor)).find((each) => mentioned.includes(each));
-  return older
-    ? `Note: this cluster was created with Kubernetes ${minor}. For ${older}, open the lab with ?kubernetesVersion=${older}\n`
-    : '';
 }
 
 /** Returns a program's build information. The commit is all zeros, because the lab's programs aren't built from Kubernetes' source. */

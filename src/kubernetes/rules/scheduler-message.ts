@@ -8,6 +8,7 @@ const PATTERNS = [
   ['claimMissing', /^persistentvolumeclaim "(.+?)" not found/],
   ['claimGone', /^persistentvolumeclaim "(.+?)" (?:is being deleted|bound to non-existent)/],
   ['claimUnbound', /unbound immediate PersistentVolumeClaims|available persistent volumes/],
+  ['claimTaken', /ReadWriteOncePod access mode/],
   ['taint', /had untolerated taint/],
   ['insufficient', /^Insufficient (\S+)$/],
   ['insufficient', /^Too many (pods)$/],

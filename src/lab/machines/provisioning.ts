@@ -2,7 +2,7 @@
  * Builds the description of the cluster that each machine gets at boot, and again when machines are added, removed or powered on or off.
  */
 import type { workstation } from '#contracts';
-import { oldBehaviorsOf, type VersionChoice } from '#spec';
+import type { VersionChoice } from '#spec';
 import type { LabState } from '../state/lab-state.ts';
 
 export type Provisioning = Readonly<Record<string, unknown>>;
@@ -12,7 +12,6 @@ export const createProvisioning = (state: LabState, version: VersionChoice, cour
   const { spec, createdWallMs, machines, builtImages } = state.stored;
   return {
     spec: version.effectiveSpec(spec),
-    oldBehaviors: oldBehaviorsOf(state.stored, version),
     machines: state.plan,
     createdWallMs,
     off: Object.keys(machines).filter((name) => machines[name]!.power === 'off'),

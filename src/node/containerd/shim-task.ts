@@ -15,7 +15,6 @@ import {
 } from '#host';
 import { RpcError } from '#host';
 import { environmentOf, type Catalog, type ContainerSetup, type ResolvedImage } from '#containerd/oci';
-import { mistakeWarning, releaseOf } from '#releases';
 import { baseName } from '#stdlib';
 import { groupFiles, groupSettings, initFailure } from './control-group.ts';
 import { userOf } from './container-user.ts';
@@ -221,7 +220,7 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
     const failure = initFailure(request.memoryLimitBytes);
     if (failure) throw new RpcError('Unknown', failure);
     const refusal = state.state === 'running' ? undefined : startRefusal(kernel.root, base, request);
-    if (refusal && !releaseOf(process).keeps('invalidContainerSetup')) throw new RpcError('Unknown', `${CREATE_FAILED}${refusal}: unknown`);
+    if (refusal) throw new RpcError('Unknown', `${CREATE_FAILED}${refusal}: unknown`);
     let executable;
     try {
       executable = executableOf(progress.get('argv') ?? request.argv, true);
@@ -232,7 +231,6 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
       throw error;
     }
     const log = request.logPath ? openContainerLog(process, request.logPath) : undefined;
-    if (refusal) log?.stream('stderr').write(new TextEncoder().encode(`Warning: ${mistakeWarning(refusal)}\n`));
     const pumps = main.outputs.map(([name, { reader }]) => {
       const lines = log?.stream(name, progress);
       return pump(

@@ -220,7 +220,7 @@ export const kubeProxy: Program = async (started) => {
     const file = flags.get('config');
     const configuration = file ? parseProxyConfiguration(process.files.readText(file)) : configurationOfFlags(flags);
     const warn = (message: string): void => telemetry.log('warning', message);
-    const release = configuredRelease('kube-proxy', releaseOf(process), flags, warn, configuration.featureGates);
+    const release = configuredRelease(releaseOf(process), flags, warn, configuration.featureGates);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
     const { network, clock, files, random } = process;
     const config = restConfigOf(process, configuration, flags.get('master'));

@@ -154,7 +154,7 @@ function maxRestartDelayOf({ crashLoopBackOff }: ConfigurationFile, release: Rel
  */
 function gatedRelease(release: Release, flags: Flags, file: ConfigurationFile, warn: (message: string) => void): Release {
   try {
-    return configuredRelease('kubelet', release, flags, warn, file['featureGates'] ?? {});
+    return configuredRelease(release, flags, warn, file['featureGates'] ?? {});
   } catch (error) {
     throw new Error(`failed to set feature gates from initial flags-based config: ${errorMessage(error)}`, { cause: error });
   }

@@ -8,7 +8,6 @@ import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
 import { errorMessage, isoNanoseconds, toHex } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
-import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
 import { ANNOTATION_CONFIG_HASH, ANNOTATION_CONFIG_SEEN, ANNOTATION_CONFIG_SOURCE, ANNOTATION_MIRROR } from './pod-origin.ts';
 import { referencedResource } from './pod-references.ts';
@@ -79,13 +78,10 @@ export function podOfManifest(
  * Returns a static pod with only the fields that this kubelet's release knows. If the release forbids the pod's references to API objects,
  * it calls `onRefused` and returns undefined.
  */
-export function acceptedPod({ process, settings }: KubeletContext, given: Pod, onRefused: (message: string) => void): Pod | undefined {
+export function acceptedPod({ settings }: KubeletContext, given: Pod, onRefused: (message: string) => void): Pod | undefined {
   const pod = podKnownTo(settings.release, given);
   const resource = settings.release.has('PreventStaticPodAPIReferences') && referencedResource(pod);
-  if (!resource) return pod;
-  if (!settings.release.keeps('staticPodReferences')) return void onRefused(`static pods may not reference ${resource}`);
-  process.telemetry.log('warning', removalWarning(`Support for static pods that reference ${resource}`, 'PreventStaticPodAPIReferences'));
-  return pod;
+  return resource ? void onRefused(`static pods may not reference ${resource}`) : pod;
 }
 
 const PACKAGED_DIRECTORY = '/etc/kubernetes/manifests';
@@ -103,7 +99,8 @@ export function watchManifests(
   const { files, clock } = process;
   const directory = settings.staticPodPath;
   if (!directory) return () => undefined;
-  const seen = new Map<string, { text: string; pod: Pod | undefined }>();
+  const seen = new Map<string, { text: string; pod: Pod | undefined; isRefused: boolean }>();
+  process.telemetry.onInspect(() => [...seen].flatMap(([path, { isRefused }]) => (isRefused ? path : [])), 'refused-manifests');
   let applyDefaults: ((pod: Pod) => void) | undefined;
   // Rereads the manifests once a lazily imported module has loaded. If the import fails, static pods stay unchanged until the next check.
   const readAfter = (loading: Promise<unknown>): void =>
@@ -132,7 +129,8 @@ export function watchManifests(
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);
       }
-      seen.set(path, { text, pod: pod && acceptedPod(context, pod, (message) => onBroken(path, message)) });
+      const accepted = pod && acceptedPod(context, pod, (message) => onBroken(path, message));
+      seen.set(path, { text, pod: accepted, isRefused: pod !== undefined && !accepted });
     }
     for (const path of [...seen.keys()]) if (!present.has(path)) seen.delete(path);
     onPods([...seen.values()].flatMap(({ pod }) => (pod ? [pod] : [])));

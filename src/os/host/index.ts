@@ -47,7 +47,6 @@ export { MACHINE_PROCESSES } from './machine/pid-namespaces.ts';
 export * from './machine/process.ts';
 export type { page } from '#host/contracts';
 export { lazyProgram } from './machine/lazy-loading.ts';
-export { LOGIN_DEFAULT } from './machine/login-default.ts';
 export { withCpuCost } from './capacity/request-cost.ts';
 export * from './machine/random.ts';
 export { createRateLimit } from './machine/rate-limit.ts';

@@ -40,21 +40,8 @@ function tryOptions(argv: readonly string[], spec: OptionSpec): GivenOptions | u
   }
 }
 
-/**
- * Whether to accept input that the real program rejects. If the machine has a `programWarning`, it prints that and
- * returns true. `problem` says what the real program does, such as `refuses blanks`.
- */
-export async function tolerate({ name, isBusybox, installation, stderr }: Tool, problem: string): Promise<boolean> {
-  if (!installation.programWarning) return false;
-  await stderr.write(`Warning: ${installation.programWarning(`${isBusybox ? "BusyBox's" : "GNU's"} ${name} ${problem}`)}\n`);
-  return true;
-}
-
-/**
- * Parses the options and runs the program. After a usage error, it tries again with GNU's options if `mayBeGnu` is set. Otherwise it
- * accepts other systems' options with a warning, if the machine tolerates them.
- */
-async function runTolerantly(process: Tool, spec: OptionSpec, run: Run): Promise<number> {
+/** Parses the options and runs the program. After a usage error, it tries again with GNU's options if `mayBeGnu` is set. */
+async function parseAndRun(process: Tool, spec: OptionSpec, run: Run): Promise<number> {
   const { argv, isBusybox, mayBeGnu } = process;
   let options: GivenOptions | undefined;
   try {
@@ -63,10 +50,7 @@ async function runTolerantly(process: Tool, spec: OptionSpec, run: Run): Promise
   } catch (error) {
     if (!(error instanceof UsageError) || (options && !error.isGnuOnly)) throw error;
     options = mayBeGnu ? tryOptions(argv, spec) : undefined;
-    if (!options) {
-      options = tryOptions(argv, { ...spec, flags: (spec.flags ?? '') + (spec.foreignFlags ?? '') });
-      if (!options || !(await tolerate(process, `refuses these arguments${error.message && ` (${error.message})`}`))) throw error;
-    }
+    if (!options) throw error;
     return run({ ...process, isBusybox: false }, options);
   }
 }
@@ -92,7 +76,7 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
   const program: Program = async (process: Tool) => {
     const codeOf = (code: number): number => (code !== 1 ? code : process.isBusybox ? (spec.busyboxExitCode ?? 1) : usageExitCode);
     try {
-      return await runTolerantly(process, spec, start);
+      return await parseAndRun(process, spec, start);
     } catch (error) {
       if (error instanceof BrokenPipeError) throw error;
       if (error instanceof HelpRequest && !process.isBusybox) {

@@ -101,12 +101,6 @@ async function expandDoubleQuoted(parts: readonly DoubleQuotedChild[], expander:
   return pieces;
 }
 
-async function expandDollarQuoted(source: string, expander: Expander): Promise<string> {
-  const { dialect } = expander.state;
-  const [own, ofBash] = [readDollarQuoted(source, dialect), readDollarQuoted(source)];
-  return own !== ofBash && (await expander.tolerate(dialect === 'dash' ? "$'...'" : "all of bash's escapes in $'...'")) ? ofBash : own;
-}
-
 function withoutFinalNewlines(text: string): string {
   let end = text.length;
   while (text[end - 1] === '\n') end--;
@@ -161,7 +155,7 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
         pieces.push(piece(part.value, true));
         break;
       case 'AnsiCQuoted':
-        pieces.push(piece(await expandDollarQuoted(part.text.slice(2, -1), expander), true));
+        pieces.push(piece(readDollarQuoted(part.text.slice(2, -1), expander.state.isLenient ? 'bash' : expander.state.dialect), true));
         break;
       case 'DoubleQuoted':
       case 'LocaleString':

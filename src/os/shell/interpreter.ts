@@ -71,18 +71,6 @@ export class Interpreter implements RunningShell {
     return this.state.umask === undefined ? files : withUmask(files, this.state.umask);
   }
 
-  async tolerate(feature: string): Promise<boolean> {
-    const { process, tolerated } = this.host;
-    if (this.state.isLenient) return true;
-    const { shellWarning } = process.installation;
-    if (!shellWarning) return false;
-    if (tolerated.has(feature)) return true;
-    tolerated.add(feature);
-    const name = this.state.dialect === 'bash' ? 'bash' : `sh (${this.state.dialect})`;
-    await unlessUnwritable(this.writer(2).write(`Warning: ${shellWarning(`${name} doesn't support ${feature}`)}\n`));
-    return true;
-  }
-
   get place(): LookupContext {
     return {
       files: this.files,

@@ -73,11 +73,6 @@ export interface OptionSpec {
   readonly unsupported?: string;
   /** Declared letters, or a list of long names, that have no effect in the lab. `applet` warns about them. */
   readonly ignored?: string | readonly string[];
-  /**
-   * Option letters that only other systems' versions of the program have. They're accepted, with a warning, only if the cluster tolerates
-   * mistakes.
-   */
-  readonly foreignFlags?: string;
   /** The options of BusyBox's applet, where they differ. */
   readonly busybox?: OptionSpec;
 }

@@ -112,7 +112,7 @@ async function replaceIn(
   const fold = (source: string): string => (state.shopt.has('nocasematch') ? source.toLowerCase() : source);
   // ash doesn't support the anchors in `${x/#a/b}` and `${x/%a/b}`, and treats them as part of the pattern.
   const anchor = operation.operator.replaceAll('/', '');
-  const isLiteral = state.dialect === 'ash' && anchor !== '' && !(await expander.tolerate(`the anchor in \${name/${anchor}old/new}`));
+  const isLiteral = state.dialect === 'ash' && anchor !== '' && !state.isLenient;
   return withPattern(fold((isLiteral ? anchor : '') + pattern), (glob) => {
     if (anchor && !isLiteral) {
       const length = (anchor === '#' ? glob.prefixLengths(fold(text)) : glob.suffixLengths(fold(text))).at(-1);

@@ -48,11 +48,6 @@ export interface Expander extends Pick<ExecutionContext, 'state' | 'isRepeated'>
   special(name: string): string | undefined;
   /** Prints an error with this dialect's prefix. `command` is the builtin that failed. */
   complain(message: DialectMessage, command?: string): Promise<void>;
-  /**
-   * Whether to allow a feature that the real shell lacks. It's allowed if `state.isLenient` is set, or with a warning if the machine
-   * has a `shellWarning`.
-   */
-  tolerate(feature: string): Promise<boolean>;
 }
 
 /** The source of a script's text: the shell's own input, `eval`, a sourced file or a trap. `name` appears in error messages. */
@@ -66,8 +61,6 @@ export interface BackgroundJob extends Pick<ExecutionContext, 'job' | 'stack'> {
 
 /** The state that a session shares with all its subshells and jobs. */
 export interface ShellHost {
-  /** The features that `tolerate` has already warned about, so that a loop warns only once. */
-  readonly tolerated: Set<string>;
   readonly process: Process;
   readonly programs: Programs;
   readonly builtins: ReadonlyMap<string, Builtin>;

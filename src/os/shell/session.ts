@@ -67,7 +67,6 @@ export function createShellSession(process: Process, options: SessionOptions): S
   const host: ShellHost = {
     process,
     programs: options.programs,
-    tolerated: new Set(),
     builtins: builtinsOf(options.dialect ?? 'bash'),
     startedMs: process.clock.monotonicMs(),
     pace: createPace(process),

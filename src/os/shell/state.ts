@@ -1,5 +1,5 @@
 /** The state of a shell session: variables, functions, aliases, options, working directory and jobs. */
-import { LOGIN_DEFAULT, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
+import { MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import { bytesOf } from '#stdlib';
 import type { CompoundCommand, Function as FunctionNode, Redirected, CompoundList } from 'unbash';
 import { AssignmentError } from './control-flow.ts';
@@ -20,8 +20,6 @@ export interface Variable {
   isReference?: boolean;
   /** The conversion that `declare -i`, `-l` or `-u` applies on assignment. */
   becomes?: 'integer' | 'lower' | 'upper';
-  /** Whether the variable still has the default value that the login gave it (see `LOGIN_DEFAULT`). */
-  isLoginDefault?: boolean;
   exported: boolean;
   readonly: boolean;
 }
@@ -158,8 +156,6 @@ export interface ShellState {
 export function createShellState(env: Readonly<Record<string, string>>, cwd: string, dialect: Dialect = 'bash'): ShellState {
   const variables = new Map<string, Variable>();
   for (const [name, value] of Object.entries(env)) variables.set(name, { value, exported: true, readonly: false });
-  const loginDefault = variables.get(env[LOGIN_DEFAULT] ?? '');
-  if (loginDefault) loginDefault.isLoginDefault = true;
   const set = (name: string, value: string, exported: boolean): void => {
     if (!variables.has(name)) variables.set(name, { value, exported, readonly: false });
   };
@@ -338,7 +334,6 @@ export function setVariable(
   if (typeof value === 'string') value = inDeclaredCase(known, value);
   if (known) {
     known.isUnassigned &&= false;
-    known.isLoginDefault &&= false;
     if (known.value instanceof Map && typeof value === 'string') known.value.set(known.isAssociative ? '0' : 0, value);
     else known.value = value;
     if (exported !== undefined) known.exported = exported;
@@ -378,6 +373,5 @@ export function environmentOf(state: ShellState): Record<string, string> {
   for (const [name, variable] of state.variables) {
     if (variable.exported && typeof variable.value === 'string') env[name] = variable.value;
   }
-  if (env[LOGIN_DEFAULT] && !state.variables.get(env[LOGIN_DEFAULT])?.isLoginDefault) delete env[LOGIN_DEFAULT];
   return env;
 }

@@ -32,6 +32,26 @@ export const failures: Catalogue['failures'] = {
         : `Der Container \`${name}\` wurde beendet, weil seinem Node der Arbeitsspeicher ausging (OOMKilled). Setze Request und Limit für den Speicher oder suche nach einem Speicherleck.`,
     podOutOfMemory: (name, limit) =>
       `Der Container \`${name}\` wurde beendet, weil seinem Pod der Arbeitsspeicher ausging (OOMKilled). Erhöhe das Pod-Limit von ${limit} oder suche nach einem Speicherleck.`,
+    unsplit: (name, command) =>
+      `Der Container \`${name}\` konnte nicht starten, weil die Runtime \`${command}\` als Namen eines einzigen Programms versteht. Schreibe jedes Wort als eigenes Element in \`command\`, oder führe die Zeile mit \`sh -c\` aus.`,
+    nulByte: (name, variable) =>
+      `Der Container \`${name}\` konnte nicht starten, weil die Variable \`${variable}\` ein NUL-Byte enthält. Stammt sie aus einem Secret, kodiere den Wert in \`data\` als Base64, oder verwende \`stringData\`.`,
+    mountMismatch: (name, path) =>
+      `Der Container \`${name}\` konnte nicht starten, weil sein Mount unter \`${path}\` ein Verzeichnis über eine Datei legt oder umgekehrt. Um eine einzelne Datei zu mounten, gib ihren ganzen Pfad in \`mountPath\` und ihren Schlüssel in \`subPath\` an.`,
+    logged: (name, code, line) =>
+      `Der Container \`${name}\` ist mit Exit-Code ${code} fehlgeschlagen, und in seinem Log steht \`${line}\`.`,
+    cures: {
+      shell: 'Wurde das Skript für bash geschrieben, führe es mit `bash` aus, oder verwende nur, was die `sh` des Images kann.',
+      option: 'Prüfe die Optionen des Programms in diesem Image. In BusyBox und Alpine fehlen viele GNU-Optionen.',
+      removedSetting: 'Diese Version kennt die Einstellung nicht. Entferne sie aus `args`, oder verwende einen Image-Tag, der sie kennt.',
+      switchUser: 'Setze `runAsUser` auf die ID dieses Benutzers, oder behalte die Capabilities `SETUID` und `SETGID`.',
+      rootUser: 'Verwende `args` statt `command`, damit der Entrypoint des Images den Benutzer wechselt.',
+      postgresMount:
+        'Mounte das Volume ab PostgreSQL 18 unter `/var/lib/postgresql`. Um vorhandene Daten zu behalten, setze `PGDATA` auf ihr Verzeichnis.',
+      keyFile: 'Mounte eine Schlüsseldatei und nenne sie mit `--keyFile`, oder entferne `--replSet`.',
+      discovery: 'Setze für eine einzelne Instanz die Variable `discovery.type` auf `single-node`.',
+      database: 'Prüfe, ob die Datenbank läuft und ob der Container den richtigen Service-Namen und die richtigen Zugangsdaten hat.',
+    },
     notStarted: (name) => `Die Runtime konnte den Container \`${name}\` nicht starten. Prüfe sein \`command\` und seine Volume-Mounts.`,
     hook: (name) =>
       `Das Kubelet hat den Container \`${name}\` gestoppt, weil sein \`postStart\`-Hook fehlschlug. Prüfe den Befehl des Hooks.`,
@@ -42,6 +62,7 @@ export const failures: Catalogue['failures'] = {
     failing: (name, probe, because) => `Die \`${probe}\` des Containers \`${name}\` schlägt fehl, weil ${because}`,
     pending: (name, probe) => `Der Container \`${name}\` hat seine \`${probe}\` noch nicht bestanden.`,
     because: {
+      noProgram: (program) => `das Image kein Programm \`${program}\` enthält. Verwende eines, das diese Version des Images hat.`,
       unknownPort: (port) =>
         `der Container keinen Port namens \`${port}\` hat. Ergänze den Namen unter \`ports\` oder verwende die Nummer.`,
       refused: (port) => `auf Port ${port} nichts lauscht. Prüfe den Port oder gib der Anwendung mehr Zeit zum Starten.`,
@@ -125,11 +146,15 @@ export const failures: Catalogue['failures'] = {
     uncordon: '`kubectl uncordon` hebt die Sperre auf.',
   },
   admission: {
-    quotaNeeds: (name) => `Die ResourceQuota \`${name}\` verlangt für jeden Container Requests oder Limits. Ergänze sie im Pod-Template.`,
+    quotaNeeds: (name) =>
+      `Die ResourceQuota \`${name}\` verlangt für jeden Container Requests oder Limits. Ergänze sie im Pod-Template, auch für Init-Container.`,
     limitRange: 'Requests oder Limits des Pods verletzen die LimitRange des Namespace. Vergleiche sie mit `kubectl describe limitrange`.',
     podSecurity: (level) =>
       `Der Pod verletzt das Pod-Security-Level \`${level}\` des Namespace. Ändere die Felder, die die Fehlermeldung nennt.`,
     policy: (name) => `Die Admission-Policy oder der Webhook \`${name}\` lehnt die Pods ab. Die Fehlermeldung sagt, was zu ändern ist.`,
+    privileged:
+      'Der API-Server erlaubt keine privilegierten Container. Entferne `privileged: true` aus dem Pod-Template, oder starte den kube-apiserver mit `--allow-privileged=true`.',
+    invalid: (field) => `Der API-Server lehnt die Pods ab, weil \`${field}\` ungültig ist. Korrigiere das Feld im Pod-Template.`,
     webhookDown: (name) => `Der API-Server erreicht den Admission-Webhook \`${name}\` nicht. Prüfe dessen Service und Pods.`,
     other: 'Der API-Server lehnt die Pods ab. Die Details stehen in seiner Fehlermeldung.',
     overQuota: (name, requested, used, limit) =>
@@ -174,6 +199,8 @@ export const failures: Catalogue['failures'] = {
       `\`${path}\` auf \`${name}\` wurde nach dem Start von \`${unit}\` geändert. Führe dort \`systemctl restart ${unit}\` aus.`,
     'cgroup-driver': (name, _unit, path) =>
       `Kubelet und containerd auf \`${name}\` verwenden verschiedene cgroup-Treiber, daher scheitern neue Pods oder starten immer wieder neu. Führe dort \`systemctl restart kubelet\` aus, dann übernimmt das Kubelet den Treiber von \`SystemdCgroup\` in \`${path}\`. Falls du \`KubeletCgroupDriverFromCRI\` abgeschaltet hast, passe vorher seinen \`cgroupDriver\` an.`,
+    'refused-manifest': (name, _unit, path) =>
+      `Das Kubelet auf \`${name}\` startet den statischen Pod in \`${path}\` nicht, weil er auf ein API-Objekt wie ein Secret, eine ConfigMap oder einen ServiceAccount verweist. Verwende feste Werte und \`hostPath\`-Volumes, oder betreibe ihn als DaemonSet.`,
     copied: (name, unit, path, program) =>
       `Die Unit \`${unit}\` auf \`${name}\` startet \`${program}\` ein zweites Mal. Prüfe \`ExecStart\` in \`${path}\`.`,
   },
@@ -199,6 +226,13 @@ export const failures: Catalogue['failures'] = {
       `Der Claim \`${name}\` fordert \`${wanted}\` an, aber das Volume \`${volume}\` hat \`${found}\`.`,
     released: (name, volume) =>
       `Der Claim \`${name}\` bekommt das Volume \`${volume}\` nicht, weil es noch auf einen gelöschten Claim verweist. Entferne dessen \`claimRef\`, um die Daten wieder zu nutzen.`,
+    taken: (name, pod) =>
+      `Der Claim \`${name}\` hat den Zugriffsmodus \`ReadWriteOncePod\`, und der Pod \`${pod}\` verwendet ihn bereits. Gib jedem Pod einen eigenen Claim, oder betreibe eine Replika mit der Strategie \`Recreate\`.`,
+    cures: {
+      accessMode: 'Erstelle den Claim mit `ReadWriteOnce` neu, oder verwende eine Klasse, die sich mehrere Nodes teilen können.',
+      selector: 'Erstelle den Claim ohne seinen `selector` neu.',
+      block: 'Erstelle den Claim mit `volumeMode: Filesystem` neu.',
+    },
     noSuchVolume: (name, volume) => `Der Claim \`${name}\` nennt das Volume \`${volume}\`, das es nicht gibt.`,
     refused: (name, message) => `Der Provisioner kann für den Claim \`${name}\` kein Volume erstellen: \`${message}\`.`,
     provisioner: (name, provisioner) =>
@@ -233,6 +267,8 @@ export const failures: Catalogue['failures'] = {
       `Der Service \`${name}\` verwendet ${protocol}, aber Port ${port} des Pods verwendet ${other}. Ändere \`protocol\` im Service.`,
     otherPort: (name, port, pod, listening) =>
       `Der Service \`${name}\` leitet an Port ${port}, aber \`${pod}\` lauscht auf ${listening}. Prüfe \`targetPort\` im Service.`,
+    loopback: (name, port, pod) =>
+      `Der Service \`${name}\` leitet an Port ${port}, aber \`${pod}\` lauscht dort nur auf localhost. Lass den Server auf \`0.0.0.0\` lauschen, mongod etwa mit \`--bind_ip_all\`.`,
     closed: (name, port, pod) =>
       `Der Service \`${name}\` leitet an Port ${port}, aber \`${pod}\` lauscht dort nicht. Prüfe, ob die Anwendung gestartet ist und auf der IP-Adresse des Pods lauscht.`,
     blocked: (name, port, policies) =>
@@ -246,7 +282,7 @@ export const failures: Catalogue['failures'] = {
     noClass: (name, wanted) =>
       `Der Ingress \`${name}\` nennt die IngressClass \`${wanted}\`, die es nicht gibt. Installiere ihren Controller oder korrigiere den Namen.`,
     unclaimed: (name) =>
-      `Der Ingress \`${name}\` hat keinen \`ingressClassName\`, und kein Controller hat ihm eine IP-Adresse gegeben. \`kubectl get ingressclass\` zeigt die Klassen.`,
+      `Der Ingress \`${name}\` hat keinen \`ingressClassName\`, und kein Controller hat ihm eine IP-Adresse gegeben. Trage eine der Klassen ein, die \`kubectl get ingressclass\` zeigt.`,
   },
   binding: {
     noRole: (name, kind, role) =>

@@ -33,6 +33,26 @@ export const english = {
         : `The container \`${name}\` was killed because its node ran out of memory (OOMKilled). Set a memory request and limit, or look for a memory leak.`,
     podOutOfMemory: (name: string, limit: string) =>
       `The container \`${name}\` was killed because its pod ran out of memory (OOMKilled). Raise the pod’s limit of ${limit}, or look for a memory leak.`,
+    unsplit: (name: string, command: string) =>
+      `The container \`${name}\` couldn’t start because the runtime takes all of \`${command}\` as the name of one program. Make each word its own item in \`command\`, or run the line with \`sh -c\`.`,
+    nulByte: (name: string, variable: string) =>
+      `The container \`${name}\` couldn’t start because the variable \`${variable}\` contains a NUL byte. If it comes from a Secret, encode the value in \`data\` as base64, or use \`stringData\`.`,
+    mountMismatch: (name: string, path: string) =>
+      `The container \`${name}\` couldn’t start because its mount at \`${path}\` puts a directory over a file, or a file over a directory. To mount one file, give its full path in \`mountPath\` and its key in \`subPath\`.`,
+    logged: (name: string, code: number, line: string) =>
+      `The container \`${name}\` failed with exit code ${code}, and its log says \`${line}\`.`,
+    cures: {
+      shell: 'If the script was written for bash, run it with `bash`, or use only what the image’s `sh` supports.',
+      option: 'Check the program’s options in this image. BusyBox and Alpine lack many of GNU’s.',
+      removedSetting: 'This version doesn’t have that setting. Remove it from `args`, or use an image tag that has it.',
+      switchUser: 'Set `runAsUser` to that user’s ID, or keep the capabilities `SETUID` and `SETGID`.',
+      rootUser: 'Use `args` instead of `command`, so that the image’s entrypoint switches the user.',
+      postgresMount:
+        'From PostgreSQL 18 on, mount the volume at `/var/lib/postgresql`. To keep existing data, set `PGDATA` to its directory.',
+      keyFile: 'Mount a key file and name it with `--keyFile`, or remove `--replSet`.',
+      discovery: 'For a single node, set the variable `discovery.type` to `single-node`.',
+      database: 'Check that the database is running, and that the container has the right Service name and login.',
+    },
     notStarted: (name: string) => `The runtime couldn’t start the container \`${name}\`. Check its \`command\` and its volume mounts.`,
     hook: (name: string) =>
       `The kubelet stopped the container \`${name}\` because its \`postStart\` hook failed. Check the hook’s command.`,
@@ -43,6 +63,7 @@ export const english = {
     failing: (name: string, probe: string, because: string) => `The \`${probe}\` of the container \`${name}\` fails because ${because}`,
     pending: (name: string, probe: string) => `The container \`${name}\` hasn’t passed its \`${probe}\` yet.`,
     because: {
+      noProgram: (program: string) => `the image has no program \`${program}\`. Use one that this version of the image has.`,
       unknownPort: (port: string) => `the container has no port named \`${port}\`. Add that name under \`ports\`, or use the number.`,
       refused: (port: string) => `nothing is listening on port ${port}. Check the port, or give the application more time to start.`,
       status: (path: string, code: string) => `\`${path}\` returns HTTP status ${code}. Check the path and the application’s logs.`,
@@ -127,11 +148,14 @@ export const english = {
   },
   admission: {
     quotaNeeds: (name: string) =>
-      `The ResourceQuota \`${name}\` requires every container to set requests or limits. Add them to the pod template.`,
+      `The ResourceQuota \`${name}\` requires every container to set requests or limits. Add them to the pod template, also for init containers.`,
     limitRange: 'The pod’s requests or limits violate the namespace’s LimitRange. Compare them with `kubectl describe limitrange`.',
     podSecurity: (level: string) =>
       `The pod violates the namespace’s Pod Security level, \`${level}\`. Change the fields that the error message lists.`,
     policy: (name: string) => `The admission policy or webhook \`${name}\` rejects the pods. Its error message says what to change.`,
+    privileged:
+      'The API server doesn’t allow privileged containers. Remove `privileged: true` from the pod template, or start kube-apiserver with `--allow-privileged=true`.',
+    invalid: (field: string) => `The API server rejects the pods because \`${field}\` is invalid. Correct it in the pod template.`,
     webhookDown: (name: string) => `The API server can’t call the admission webhook \`${name}\`. Check the webhook’s Service and pods.`,
     other: 'The API server rejects the pods. Its error message has the details.',
     overQuota: (name: string, requested: string, used: string, limit: string) =>
@@ -179,6 +203,8 @@ export const english = {
       `\`${path}\` on \`${name}\` changed after \`${unit}\` started. Run \`systemctl restart ${unit}\` there to apply it.`,
     'cgroup-driver': (name: string, _unit: string, path: string) =>
       `The kubelet and containerd on \`${name}\` use different cgroup drivers, so new pods fail or keep restarting. Run \`systemctl restart kubelet\` there, and the kubelet takes the driver from \`SystemdCgroup\` in \`${path}\`. If you turned off \`KubeletCgroupDriverFromCRI\`, set its \`cgroupDriver\` to match first.`,
+    'refused-manifest': (name: string, _unit: string, path: string) =>
+      `The kubelet on \`${name}\` doesn’t run the static pod in \`${path}\`, because it refers to an API object such as a Secret, ConfigMap or ServiceAccount. Use plain values and \`hostPath\` volumes, or run it as a DaemonSet.`,
     copied: (name: string, unit: string, path: string, program: string) =>
       `The unit \`${unit}\` on \`${name}\` runs a second \`${program}\`. Check \`ExecStart\` in \`${path}\`.`,
   },
@@ -204,6 +230,13 @@ export const english = {
       `The claim \`${name}\` requests \`${wanted}\`, but the volume \`${volume}\` has \`${found}\`.`,
     released: (name: string, volume: string) =>
       `The claim \`${name}\` can’t bind to the volume \`${volume}\`, which still refers to a deleted claim. Remove the volume’s \`claimRef\` to reuse its data.`,
+    taken: (name: string, pod: string) =>
+      `The claim \`${name}\` has the access mode \`ReadWriteOncePod\`, and the pod \`${pod}\` is already using it. Give each pod its own claim, or run one replica with the \`Recreate\` strategy.`,
+    cures: {
+      accessMode: 'Recreate the claim with `ReadWriteOnce`, or use a class that several nodes can share.',
+      selector: 'Recreate the claim without its `selector`.',
+      block: 'Recreate the claim with `volumeMode: Filesystem`.',
+    },
     noSuchVolume: (name: string, volume: string) => `The claim \`${name}\` names the volume \`${volume}\`, which doesn’t exist.`,
     refused: (name: string, message: string) => `The provisioner can’t create a volume for the claim \`${name}\`: \`${message}\`.`,
     provisioner: (name: string, provisioner: string) =>
@@ -239,6 +272,8 @@ export const english = {
       `The Service \`${name}\` uses ${protocol}, but the pod’s port ${port} uses ${other}. Change the Service’s \`protocol\`.`,
     otherPort: (name: string, port: number, pod: string, listening: string) =>
       `The Service \`${name}\` targets port ${port}, but \`${pod}\` listens on ${listening}. Check the Service’s \`targetPort\`.`,
+    loopback: (name: string, port: number, pod: string) =>
+      `The Service \`${name}\` targets port ${port}, but \`${pod}\` listens there only on localhost. Make the server listen on \`0.0.0.0\`, as \`--bind_ip_all\` does for mongod.`,
     closed: (name: string, port: string, pod: string) =>
       `The Service \`${name}\` targets port ${port}, but \`${pod}\` isn’t listening there. Check that the application has started and listens on the pod’s IP address.`,
     blocked: (name: string, port: number, policies: string) =>
@@ -252,7 +287,7 @@ export const english = {
     noClass: (name: string, wanted: string) =>
       `The Ingress \`${name}\` names the IngressClass \`${wanted}\`, which doesn’t exist. Install its controller, or correct the name.`,
     unclaimed: (name: string) =>
-      `The Ingress \`${name}\` has no \`ingressClassName\`, and no controller has given it an IP address. Run \`kubectl get ingressclass\` to see the classes.`,
+      `The Ingress \`${name}\` has no \`ingressClassName\`, and no controller has given it an IP address. Set it to one of the classes that \`kubectl get ingressclass\` lists.`,
   },
   binding: {
     noRole: (name: string, kind: string, role: string) =>

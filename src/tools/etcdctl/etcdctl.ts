@@ -4,7 +4,7 @@
  */
 import { isEtcdError } from '#etcd/errors';
 import { keptOpen, RpcError, type Process, type Program } from '#host';
-import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } from '#releases';
+import { availableIn, releaseOf, type Release } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { baseName, commandTree, dispatch, FlagError, unknownCommand, type Dispatched, type Flags, type ListedCommand } from '#stdlib';
 import { bytesOf } from '#stdlib/template';
@@ -89,16 +89,10 @@ async function checkVariables(process: Process, flags: Flags, argv: readonly str
 const flagsOf = (release: Release, command: Command): readonly FlagSpec[] =>
   availableIn(release, [...(command.flags ?? []), ...GLOBAL_FLAGS, HELP_FLAG]);
 
-function warningsOf(release: Release, command: Command, flags: Flags): string[] {
-  const removedFlags = (command.flags ?? []).filter((flag) => isRemovedIn(release, flag) && flags.given(flag.name));
-  return [
-    ...(isRemovedIn(release, command) ? [removalWarning(`etcdctl ${command.name}`, command.until!)] : []),
-    ...removedFlags.map(({ name, until }) => removalWarning(`etcdctl ${command.name} --${name}`, until!)),
-    ...GLOBAL_FLAGS.filter(({ name, isIneffective }) => isIneffective && flags.given(name)).map(
-      ({ name }) => `--${name} has no effect in this lab`,
-    ),
-  ];
-}
+const warningsOf = (flags: Flags): string[] =>
+  GLOBAL_FLAGS.filter(({ name, isIneffective }) => isIneffective && flags.given(name)).map(
+    ({ name }) => `--${name} has no effect in this lab`,
+  );
 
 /**
  * Wraps stdout so that binary keys and values print as raw bytes. In strings, the lab stores bytes that aren't UTF-8 as lone surrogates.
@@ -123,7 +117,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
     return 0;
   }
   await checkVariables(process, flags, argv);
-  for (const warning of warningsOf(release, command, flags)) await process.stderr.write(`Warning: ${warning}\n`);
+  for (const warning of warningsOf(flags)) await process.stderr.write(`Warning: ${warning}\n`);
   const endpoints = flags.list('endpoints');
   const clients = clientsOf(process, flags, {
     endpoints,

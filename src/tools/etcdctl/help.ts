@@ -1,12 +1,8 @@
 /** etcdctl's help texts, laid out like those of the real etcdctl. */
-import { availableIn, etcdVersionOf, isRemovedIn, type Availability, type Release } from '#releases';
+import { availableIn, etcdVersionOf, type Release } from '#releases';
 import { commandHelp as cobraHelp, flagList, type FlagHelp } from '#stdlib';
 import type { Command } from './command.ts';
 import { GLOBAL_FLAGS, type FlagSpec } from './flags.ts';
-
-/** Returns the entries that the help lists. It omits those that this release has removed, even if they still work. */
-const listed = <Entry extends Availability>(release: Release, entries: readonly Entry[]): Entry[] =>
-  availableIn(release, entries).filter((entry) => !isRemovedIn(release, entry));
 
 const indented = (release: Release, text: string): string => (release.has('etcdctlSpacedHelp') ? text.replace(/^\t/gm, '  ') : text);
 
@@ -15,7 +11,7 @@ const ABOUT = "Read and write etcd's keys, and manage its members.";
 const usageOf = ({ usage, isIneffective }: FlagSpec): string => (isIneffective ? `${usage} (no effect in the lab)` : usage);
 
 function flagLines(release: Release, specs: readonly FlagSpec[]): string {
-  const shown = listed(release, specs).map((spec) => {
+  const shown = availableIn(release, specs).map((spec) => {
     const { name, short, initial, type } = spec;
     const value = type === 'string' ? JSON.stringify(initial) : type === 'list' ? `[${initial}]` : initial;
     return [`  ${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${initial}]` : `=${value}`}`, usageOf(spec)] as const;
@@ -24,7 +20,7 @@ function flagLines(release: Release, specs: readonly FlagSpec[]): string {
 }
 
 const flagHelpOf = (release: Release, specs: readonly FlagSpec[]): FlagHelp[] =>
-  listed(release, specs).map((spec) => ({ ...spec, help: usageOf(spec) }));
+  availableIn(release, specs).map((spec) => ({ ...spec, help: usageOf(spec) }));
 
 export const optionsHelp = (release: Release): string =>
   `The following options can be passed to any command:\n\n${flagList(flagHelpOf(release, GLOBAL_FLAGS))}`;
@@ -35,7 +31,7 @@ function shortHelp(release: Release, path: string, about: string, subcommands: r
     path,
     about: [about],
     usage: command?.usage,
-    commands: summariesOf(listed(release, subcommands)),
+    commands: summariesOf(availableIn(release, subcommands)),
     flags: flagHelpOf(release, command?.flags ?? []),
     globalFlags: [],
   });
@@ -53,7 +49,7 @@ function summariesOf(commands: readonly Command[]): { name: string; summary: str
 export function rootHelp(release: Release, commands: readonly Command[]): string {
   if (release.has('etcdctlOptionsCommand')) return shortHelp(release, 'etcdctl', ABOUT, commands);
   const width = Math.max(...commands.map(({ name }) => name.length));
-  const list = listed(release, commands)
+  const list = availableIn(release, commands)
     .map(({ name, summary }) => `\t${name.padEnd(width)}\t${summary}\n`)
     .join('');
   return indented(
@@ -74,7 +70,7 @@ export function commandHelp(release: Release, command: Command): string {
 
 /** Lists the subcommands of a group, such as `member`. */
 export function groupHelp(release: Release, group: string, commands: readonly Command[]): string {
-  const own = listed(release, commands).filter(({ name }) => name.startsWith(`${group} `));
+  const own = availableIn(release, commands).filter(({ name }) => name.startsWith(`${group} `));
   if (release.has('etcdctlOptionsCommand')) {
     const subcommands = own.map((each) => ({ ...each, name: each.name.slice(group.length + 1) }));
     return shortHelp(release, `etcdctl ${group}`, groupSummary(group), subcommands);

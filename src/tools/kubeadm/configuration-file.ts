@@ -1,6 +1,6 @@
 /** Reads the YAML documents of a kubeadm configuration file, and converts a ClusterConfiguration document to the lab's flattened form. */
 import type { Process } from '#host';
-import { releaseOf, removalWarning, type Release } from '#releases';
+import { releaseOf, type Release } from '#releases';
 import { resolvePath } from '#shell';
 import { tryParseDuration, withoutNulls } from '#stdlib';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
@@ -42,8 +42,7 @@ const OLD_VERSIONS: Readonly<Record<string, string>> = {
 };
 
 function lastReaderOf(release: Release, apiVersion: string): string | undefined {
-  const refusesV1beta3 = release.has('kubeadmV1beta3Removed') && !release.keeps('removedFeatures');
-  return apiVersion === V1BETA3 && refusesV1beta3 ? 'v1.36' : OLD_VERSIONS[apiVersion];
+  return apiVersion === V1BETA3 && release.has('kubeadmV1beta3Removed') ? 'v1.36' : OLD_VERSIONS[apiVersion];
 }
 
 export type ConfigDocument = Readonly<Record<string, unknown>> & { readonly apiVersion?: string; readonly kind?: string };
@@ -104,7 +103,6 @@ const IPVS_DEPRECATION =
 export function deprecationsOf(release: Release, { apiVersion, kind, mode }: ConfigDocument): string[] {
   if (kind === 'KubeProxyConfiguration' && mode === 'ipvs' && release.has('kubeadmSetsProxyMode')) return [IPVS_DEPRECATION];
   if (apiVersion !== V1BETA3) return [];
-  if (release.has('kubeadmV1beta3Removed')) return [removalWarning(V1BETA3, 'kubeadmV1beta3Removed')];
   return [`your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind!}"). Please use ${MIGRATE}`];
 }
 

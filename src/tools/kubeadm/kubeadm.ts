@@ -3,7 +3,7 @@
  * The provisioning module sets up the lab's machines, and this command lets learners do the same by hand.
  */
 import { FileError, type Process, type Program } from '#host';
-import { availableIn, isRemovedIn, missingReleaseNote, olderReleaseNote, releaseOf, removalWarning } from '#releases';
+import { availableIn, missingReleaseNote, releaseOf } from '#releases';
 import { resolvePath, withStdinFile } from '#shell';
 import { commandTree, dispatch, errorMessage, FlagError, parseFlags, unknownCommand, type Flags } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
@@ -29,20 +29,15 @@ function checkArguments(path: string, { usage }: KubeadmCommand, args: readonly 
   if (args.length > 1 && !usage?.endsWith('...')) throw new CommandError(`accepts at most 1 arg(s), received ${args.length}`);
 }
 
-/** Warns about flags and --config fields that have no effect in the lab, and about features that this kubeadm release has removed. */
+/** Warns about flags and --config fields that have no effect in the lab, and about deprecated ones. */
 async function warnAboutUnused(
   process: Process,
   flags: Flags,
-  { name, until, ineffective = [] }: KubeadmCommand,
+  { ineffective = [] }: KubeadmCommand,
   documents: readonly ConfigDocument[],
 ): Promise<void> {
   const unused = [...LOG_FLAGS, ...ineffective].filter((flag) => !['', '0', 'false'].includes(flags.text(flag))).map((flag) => `--${flag}`);
-  const used = [
-    { name: `"kubeadm ${name}"`, until },
-    ...FLAGS.filter((flag) => flags.given(flag.name)).map((flag) => ({ ...flag, name: `--${flag.name}` })),
-  ];
   const warnings = [
-    ...used.filter((each) => isRemovedIn(releaseOf(process), each)).map((each) => removalWarning(each.name, each.until!)),
     ...documents.flatMap((document) => deprecationsOf(releaseOf(process), document)),
     ...documents.flatMap((document) => unknownFieldsError(document) ?? []),
     ...[...unused, ...documents.flatMap(ignoredParts)].map((part) => `${part} has no effect in the lab`),
@@ -97,7 +92,7 @@ export const kubeadmWith = (units: UnitControl | undefined, packages: MachinePac
       await process.stderr.write(
         `${prefix}${error instanceof FileError ? `open ${error.path}: ` : ''}${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
       );
-      const note = olderReleaseNote(process, errorMessage(error)) + missingReleaseNote(errorMessage(error));
+      const note = missingReleaseNote(errorMessage(error));
       if (note) await process.stderr.write(note);
       return 1;
     }

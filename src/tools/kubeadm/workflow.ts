@@ -3,7 +3,7 @@
  * skipped, and one command for each phase: `kubeadm WORKFLOW phase NAME [PART]`.
  */
 import { BrokenPipeError } from '#host';
-import { availableIn, isRemovedIn, releaseOf, removalWarning, type Change, type Release } from '#releases';
+import { availableIn, releaseOf, type Change, type Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import { CommandError } from './command-error.ts';
 import type { Invocation, KubeadmCommand } from './commands/command.ts';
@@ -14,11 +14,6 @@ export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usa
   readonly isHidden?: boolean;
   /** The release change that makes the phase visible. In earlier releases, it's hidden. */
   readonly shownSince?: Change;
-  /**
-   * The phase that did this phase's work in older releases. If the cluster keeps `olderJoinPhases`, skipping that
-   * phase skips this one too.
-   */
-  readonly splitFrom?: string;
   /** Runs before the phase's parts, if it has any. */
   run?(run: Run): Promise<void> | undefined;
   /** Subphases, which can run alone or together as `all`. `all` accepts all their flags, unless the phase lists its own. */
@@ -65,13 +60,9 @@ async function runPhases<Run extends WorkflowRun>(workflow: Workflow<Run>, invoc
   const unknown = skipped.find((name) => !steps.some(({ path }) => path === name));
   if (unknown !== undefined) throw new CommandError(`invalid phase name: ${unknown}`);
   const isSkipped = (path: string): boolean => skipped.some((name) => isWithin(path, name));
-  for (const { path, phase } of steps)
-    if (isSkipped(path) && isRemovedIn(release, phase))
-      await process.stderr.write(`W ${removalWarning(`The phase ${path}`, phase.until!)}\n`);
   if (only === undefined && workflow.opening) await process.stdout.write(workflow.opening(run));
   for (const { path, phase } of steps) {
     if ((only !== undefined && !isWithin(path, only)) || isSkipped(path)) continue;
-    if (release.keeps('olderJoinPhases') && phase.splitFrom && isSkipped(phase.splitFrom)) continue;
     try {
       await phase.run?.(run);
     } catch (error) {

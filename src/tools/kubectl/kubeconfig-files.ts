@@ -1,5 +1,5 @@
 /** Finds, merges and writes kubeconfig files (--kubeconfig, the list in $KUBECONFIG, or ~/.kube/config). */
-import { kubeconfigVariable, parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#client';
+import { parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#client';
 import type { Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
@@ -10,9 +10,7 @@ import type { Flags } from './flags.ts';
 /** Returns the kubeconfig paths in order of precedence. `explicit` is true if the path comes from --kubeconfig. */
 function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
   if (flags.text('kubeconfig') !== '') return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
-  const list = kubeconfigVariable(process)
-    .split(':')
-    .filter((path) => path !== '');
+  const list = (process.env['KUBECONFIG'] ?? '').split(':').filter((path) => path !== '');
   if (list.length > 0) return { paths: list.map((path) => resolvePath(process.cwd, path)), explicit: false };
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
 }

@@ -1,7 +1,6 @@
 /** kubectl's main function finds the command, parses its flags, runs it, and prints errors and help. */
-import { missingCopyNote } from '#client';
 import { BrokenPipeError, lazyProgram, type Process, type Program } from '#host';
-import { isRemovedIn, releaseOf, removalWarning } from '#releases';
+import { releaseOf } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { FlagError, unknownCommand } from '#stdlib';
 import type { Command } from './command.ts';
@@ -43,7 +42,6 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   const flags = parseCommandFlags(rest, specs);
   const notices = deprecationNotices(flags, specs);
   if (notices) await process.stderr.write(notices);
-  if (isRemovedIn(releaseOf(process), command)) await process.stderr.write(`Warning: ${removalWarning(path, command.until!)}\n`);
   if (flags.on('help')) {
     await process.stdout.write(withKyamlListed(process, helpText({ ...command, flags: ownFlagsOf(process, command) }, path)));
     return 0;
@@ -65,8 +63,6 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   }
   const warnings = checkSupport(flags, specs);
   if (warnings) await process.stderr.write(warnings);
-  const note = process.stderr.terminal && process.stdout.terminal && !flags.given('kubeconfig') && missingCopyNote(process);
-  if (note) await process.stderr.write(note);
   const session = openSession(process, withoutOwn(flags, command), kubectl);
   const hasTemplate = /^(go-)?template/.test(flags.text('output')) || flags.given('template');
   let exitCode = 1;

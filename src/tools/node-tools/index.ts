@@ -18,7 +18,7 @@ export { staticHostname } from './system/static-hostname.ts';
 export { loadBootModules, loadListedModules } from './system/loaded-modules.ts';
 export { resolved } from './system/resolved.ts';
 export { enableSwap, fstabSwap, swapsText } from './system/swap-areas.ts';
-export { PLAIN_LOGINS_MARKER, sshd } from './ssh/sshd.ts';
+export { sshd } from './ssh/sshd.ts';
 export { HOST_CERTIFICATE, HOST_KEY, USER_CA } from './ssh/protocol.ts';
 export { OPENSSL_CONFIG, OPENSSL_CONFIG_TEXT } from './openssl/default-configuration.ts';
 export { SSHD_CONFIG, SSHD_CONFIG_TEXT } from './ssh/access.ts';

@@ -8,7 +8,7 @@ import {
   type ClusterPki,
   type NodeConfiguration,
 } from '#kubeadm';
-import { isKillercoda, isMinikube, releaseNamed, type OldBehavior } from '#releases';
+import { isKillercoda, isMinikube, releaseNamed } from '#releases';
 import type { Signers } from './certificates/reissue.ts';
 import { KILLERCODA_CONFIGURATION, KILLERCODA_STORAGE_CLASS } from './profile.ts';
 
@@ -38,8 +38,6 @@ export interface ProvisionedMachine extends NodeConfiguration {
 /** The `provisioning` field of a boot message. */
 export interface Provisioning {
   readonly spec: ProvisionedSpec;
-  /** The rows of the compatibility table that this cluster gets. */
-  readonly oldBehaviors?: readonly OldBehavior[];
   readonly machines: readonly ProvisionedMachine[];
   /** The names of the machines that are powered off. */
   readonly off?: readonly string[];
@@ -79,7 +77,7 @@ export const derivedFrom =
 /** Derives the cluster's configuration and CAs from the seed and the plan. */
 export function plannedCluster(
   seed: string,
-  { spec, machines, createdWallMs, oldBehaviors }: Provisioning,
+  { spec, machines, createdWallMs }: Provisioning,
   cryptoOf: CryptoOf = derivedFrom(seed),
 ): PlannedCluster {
   const hosts = (role: ProvisionedMachine['role']): NodeConfiguration[] =>
@@ -88,7 +86,6 @@ export function plannedCluster(
   const etcdHosts = spec.topology === 'stacked' ? controlPlanes : hosts('etcd');
   const endpointAddress = hosts('load-balancer')[0]?.address ?? controlPlanes[0]?.address ?? '';
   const { heartbeatMs, electionMs, quotaBytes } = spec.etcd;
-  const listsEtcdDefaults = oldBehaviors?.includes('listedEtcdDefaults');
   const pki = derivedClusterPki((part) => cryptoOf(`authorities/${part}`), createdWallMs);
   return {
     configuration: {
@@ -107,9 +104,9 @@ export function plannedCluster(
         scheduler: { ...spec.extraArgs['kube-scheduler'] },
         etcd: {
           // The real kubeadm writes none of these flags.
-          ...((listsEtcdDefaults || heartbeatMs !== 100) && { 'heartbeat-interval': `${heartbeatMs}` }),
-          ...((listsEtcdDefaults || electionMs !== 1_000) && { 'election-timeout': `${electionMs}` }),
-          ...((listsEtcdDefaults || quotaBytes !== 2 * 1024 ** 3) && { 'quota-backend-bytes': `${quotaBytes}` }),
+          ...(heartbeatMs !== 100 && { 'heartbeat-interval': `${heartbeatMs}` }),
+          ...(electionMs !== 1_000 && { 'election-timeout': `${electionMs}` }),
+          ...(quotaBytes !== 2 * 1024 ** 3 && { 'quota-backend-bytes': `${quotaBytes}` }),
           ...spec.extraArgs['etcd'],
         },
       },

@@ -3,10 +3,10 @@
  * seed, so every machine gets the same CAs without contacting the others. Worker nodes never get the CAs' keys on disk.
  */
 import type { management } from '#contracts';
-import type { Files, Machine, Process } from '#host';
+import type { Files, Machine } from '#host';
 import { writeFiles } from '#kubeadm';
-import { HOST_KEY, PLAIN_LOGINS_MARKER, providePrograms } from '#node-tools';
-import { isKillercoda, mistakeWarning, releaseNamed, type InstalledSettings } from '#releases';
+import { HOST_KEY, providePrograms } from '#node-tools';
+import { isKillercoda, releaseNamed, type InstalledSettings } from '#releases';
 import { rewriteCertificates } from './certificates/on-machines.ts';
 import { provideToolFiles } from './machine-files.ts';
 import { ROOT_BASHRC } from './profile.ts';
@@ -50,19 +50,12 @@ export function writeHostsAndBackends(files: Files, role: ProvisionedMachine['ro
   update(BACKENDS_FILE, backends.join(''));
 }
 
-/** Returns what the operating system needs to know of the cluster's settings, in its own terms. */
-export const installationOf = (settings: InstalledSettings): Process['installation'] => ({
-  settings,
-  shellWarning: settings.oldBehaviors?.includes('foreignShellFeatures') ? mistakeWarning : undefined,
-  programWarning: settings.oldBehaviors?.includes('foreignProgramInput') ? mistakeWarning : undefined,
-});
-
 /** Writes a machine's missing files, and applies the boot message's certificate action. Resolves once the changes are on disk. */
 export async function provision(machine: Machine, boot: management.BootMessage, tools: readonly string[]): Promise<PlannedCluster> {
   const { files } = machine;
   const provisioning = boot.provisioning as unknown as Provisioning;
   const { kubernetesVersion } = provisioning.spec;
-  Object.assign(machine.facts.installation, installationOf({ kubernetesVersion, oldBehaviors: provisioning.oldBehaviors }));
+  machine.facts.installation.settings = { kubernetesVersion } satisfies InstalledSettings;
   const cryptoOf = derivedFrom(boot.seed);
   const cluster = plannedCluster(boot.seed, provisioning, cryptoOf);
   const renew = (): void =>
@@ -87,7 +80,6 @@ export async function provision(machine: Machine, boot: management.BootMessage, 
     const { roleFiles } = await machine.loadModule(loadFirstBoot);
     writeFiles(files, [
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
-      { path: PLAIN_LOGINS_MARKER, content: 'done\n', mode: 0o644 },
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },
       ...(isKillercoda(provisioning.spec) ? [ROOT_BASHRC] : []),
       // Debian's installer writes the 127.0.1.1 line, and setup guides edit it to set the machine's domain name.

@@ -81,11 +81,9 @@ it.each<[string, string | RegExp]>([
   [String.raw`printf 'a\nb\na\nc\n' | grep -n -m1 -A2 a`, /^1:a\n2-b\n3-a\n$/],
 ])('%s', async (line, expected) => expect(await output(line)).toMatch(expected));
 
-it("needs root's kubeconfig on a node, unless an earlier version created the node", async () => {
+it("needs root's kubeconfig on a node", async () => {
   await undoAfterTest(student);
   expect(await output('ssh control-plane "rm .kube/config; kubectl get nodes"')).toContain('localhost:8080');
-  await student.sh('ssh control-plane rm /var/lib/cloud/instance/plain-logins');
-  expect(await output('ssh control-plane kubectl get nodes')).toContain('worker-1');
 });
 
 it('routes to a repaired Service at once, and logs its endpoints with -v=4', async () => {

@@ -3,7 +3,6 @@ import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type Ste
 import { errorMessage } from '#stdlib';
 import { waitFor } from '../cluster.ts';
 import { Failure, type OnFinding } from '../finding.ts';
-import { levelOfUnexpectedSuccess } from '../gaps.ts';
 import type { Reader } from '../pages/reader.ts';
 import { located, stepLandmarks } from './landmarks.ts';
 import { hasPassed, solveStep, type Learner } from './learner.ts';
@@ -73,7 +72,7 @@ async function start(
     const marks = marksOf(expected);
     await cluster.simulation.run(marks.some(({ text }) => text.some((part) => typeof part !== 'string')) ? MARK_VALUES_MS : 0);
     const missing = marks.find((mark) => findMark(mark, output.split(/\r?\n/), textOf).length === 0);
-    const level = fails && exitCode === 0 && !expected?.runsUntilStopped ? levelOfUnexpectedSuccess([line]) : 'error';
+    const level = fails && exitCode === 0 && !expected?.runsUntilStopped ? 'warning' : 'error';
     const fail = (reason: string): void => onFinding({ level, at: command.line, message: `${reason}: ${line}\n${output}` });
     if (!expected?.runsUntilStopped && (exitCode !== 0) !== fails) fail(fails ? 'marked "fails", but succeeds' : `exit code ${exitCode}`);
     else if (missing) fail(`no line of the output has the mark${marks.length > 1 ? ` "${lineText(missing.says)}"` : ''}`);

@@ -6,7 +6,7 @@ import { isStrayExit, PageDirectory, pathsIn } from '#runner';
 import { homeDirectory } from '#spec';
 import { errorMessage } from '#stdlib';
 import { Failure } from '../finding.ts';
-import { gapsInCluster, gapsInOutput, levelOfUnexpectedSuccess } from '../gaps.ts';
+import { gapsInCluster, gapsInOutput } from '../gaps.ts';
 import type { FileReport } from '../report.ts';
 import { PageFiles, type FileMemory } from './page-files.ts';
 import type { Page, PageCommand } from './page.ts';
@@ -98,7 +98,7 @@ export class Reader {
     const commands = block?.commands ?? [command];
     if (commands.every(({ line }) => this.#passedLines.has(line)))
       this.report.add({
-        level: levelOfUnexpectedSuccess(commands.map(({ text }) => text)),
+        level: 'warning',
         at: commands[0]!.line,
         message: MARKED_BUT_SUCCEEDS,
       });

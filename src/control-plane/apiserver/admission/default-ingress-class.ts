@@ -4,11 +4,6 @@ import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 const DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
-/**
- * An IngressClass annotation whose text is returned as a warning. The lab sets it on a class that's the default only to keep older
- * manifests working.
- */
-const WARNING = 'tabernetes.dev/default-class-warning';
 const classes = kindByGroupKind('networking.k8s.io', 'IngressClass')!;
 
 export const defaultIngressClass: AdmissionPlugin = {
@@ -29,7 +24,5 @@ export const defaultIngressClass: AdmissionPlugin = {
     const newest = defaults.find((each) => defaults.every((other) => created(other) <= created(each)));
     if (!newest) return;
     ingress.spec = { ...ingress.spec, ingressClassName: newest.metadata.name };
-    const warning = newest.metadata.annotations?.[WARNING];
-    if (warning) attributes.warnings.add(warning);
   },
 };

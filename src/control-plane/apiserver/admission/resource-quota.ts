@@ -15,7 +15,6 @@ import {
   type Usage,
 } from '#api';
 import { compareQuantity, formatQuantity, parseQuantity, subtractQuantity, zeroQuantity, type KubeObject } from '#apimachinery';
-import { mistakeWarning } from '#releases';
 import type { Core } from '../core.ts';
 import { fieldWriteOf, loopbackContext, recordManagedFields } from '../registry/write-context.ts';
 import { draftOf } from '../store/codec.ts';
@@ -99,7 +98,7 @@ export const resourceQuotaAdmission: AdmissionPlugin = {
       .filter((quota) => isInScope(quota, kind.group, kind.plural, object));
     if (quotas.length === 0) return;
     for (const quota of quotas) {
-      if (kind.plural === 'pods' && operation === 'CREATE') requireAmounts(attributes, core, quota);
+      if (kind.plural === 'pods' && operation === 'CREATE') requireAmounts(attributes, quota);
     }
     const names = quotas.filter((quota) => Object.keys(requestedOf(attributes, quota)).length > 0).map(({ metadata }) => metadata.name);
     if (names.length === 0) return;
@@ -109,17 +108,8 @@ export const resourceQuotaAdmission: AdmissionPlugin = {
   },
 };
 
-/**
- * Refuses a pod that omits a request or limit that the quota counts. If only init containers omit one and the cluster keeps
- * `initContainersOutsideQuota`, it adds a warning instead.
- */
-function requireAmounts(attributes: AdmissionAttributes, { config }: Core, quota: ResourceQuota): void {
-  const pod = attributes.object as Pod;
-  const missing = missingAmounts(quota, pod);
-  if (missing.length === 0) return;
-  const problem = `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`;
-  const withoutInit: Pod = { ...pod, spec: { ...pod.spec!, initContainers: [] } };
-  if (!config.release.keeps('initContainersOutsideQuota') || missingAmounts(quota, withoutInit).length > 0)
-    throw refuse(attributes, problem);
-  attributes.warnings.add(mistakeWarning(problem));
+/** Refuses a pod that omits a request or limit that the quota counts. */
+function requireAmounts(attributes: AdmissionAttributes, quota: ResourceQuota): void {
+  const missing = missingAmounts(quota, attributes.object as Pod);
+  if (missing.length > 0) throw refuse(attributes, `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`);
 }

@@ -1,6 +1,6 @@
 /** Shorthand builders for the default RBAC rules, roles and bindings. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, Subject } from '#api';
-import { availableIn, isRemovedIn, type Availability, type Change, type Release } from '#releases';
+import { availableIn, type Availability, type Change, type Release } from '#releases';
 
 export const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
@@ -23,9 +23,9 @@ export const changedBy = (change: Change, make: (isNew: boolean) => PolicyRule):
 
 /** Filters roles or bindings, and the rules inside them, down to those that exist in a Kubernetes release. */
 export function inRelease<T extends object>(release: Release, entries: readonly T[]): T[] {
-  return availableIn(release, entries as readonly (Availability & { rules?: PolicyRule[] })[])
-    .filter((entry) => !isRemovedIn(release, entry))
-    .map(({ since: _since, until: _until, ...entry }) => (entry.rules ? { ...entry, rules: inRelease(release, entry.rules) } : entry) as T);
+  return availableIn(release, entries as readonly (Availability & { rules?: PolicyRule[] })[]).map(
+    ({ since: _since, until: _until, ...entry }) => (entry.rules ? { ...entry, rules: inRelease(release, entry.rules) } : entry) as T,
+  );
 }
 
 /** A rule over non-resource paths. */

@@ -11,8 +11,7 @@ import {
   type StrategyContext,
   type Subresource,
 } from '#api';
-import { forbiddenField, formatFieldError, invalidObject, path, type FieldError, type KubeObject } from '#apimachinery';
-import { mistakeWarning } from '#releases';
+import { forbiddenField, invalidObject, path, type FieldError, type KubeObject } from '#apimachinery';
 import type { Regexps } from '#stdlib';
 import type { User } from '../authentication/user.ts';
 import { forbidEscalation } from '../authorization/escalation.ts';
@@ -48,7 +47,7 @@ function dropRepeatedOwners({ metadata }: KubeObject, warnings: Set<string>): vo
 }
 
 /** Without --allow-privileged, returns an error for each privileged container of a pod or pod template. */
-function validatePrivileged({ config }: Core, kind: Kind, object: KubeObject, warnings: Set<string>): FieldError[] {
+function validatePrivileged({ config }: Core, kind: Kind, object: KubeObject): FieldError[] {
   if (config.allowPrivileged || kind.ownSchema) return [];
   const found = kind.kind === 'Pod' ? ([object as Pod, path()] as const) : podTemplateOf(object);
   if (!found) return [];
@@ -59,9 +58,7 @@ function validatePrivileged({ config }: Core, kind: Kind, object: KubeObject, wa
       const field = at.child('spec').child(list).index(index).child('securityContext').child('privileged');
       if (securityContext?.privileged) errors.push(forbiddenField(field, 'disallowed by cluster policy'));
     }
-  if (!config.release.keeps('privilegedContainers')) return errors;
-  for (const error of errors) warnings.add(mistakeWarning(formatFieldError(error)));
-  return [];
+  return errors;
 }
 
 /** Applies the kind's create strategy. Throws 422 with all validation errors. */
@@ -76,7 +73,7 @@ export function validateNew(
     forbidEscalation(core, user, kind, object, undefined);
     dropRepeatedOwners(object, warnings);
     const errors = beforeCreate(kind, object, contextOf(core, object, warnings, regexps, user)).concat(
-      validatePrivileged(core, kind, object, warnings),
+      validatePrivileged(core, kind, object),
     );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, object.metadata.name ?? '', errors);
     for (const warning of warningsFor(kind, object, core.config.release)) warnings.add(warning);
@@ -96,9 +93,10 @@ export function validateChange(
   stagedSync(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, old);
     dropRepeatedOwners(object, warnings);
-    const setsContainers = !subresource || subresource.name === 'ephemeralcontainers';
+    // Skip an object that is being deleted, so that its finalizers can still be removed.
+    const setsContainers = (!subresource || subresource.name === 'ephemeralcontainers') && !old.metadata.deletionTimestamp;
     const errors = beforeUpdate(kind, object, old, contextOf(core, object, warnings, regexps), subresource).concat(
-      setsContainers ? validatePrivileged(core, kind, object, warnings) : [],
+      setsContainers ? validatePrivileged(core, kind, object) : [],
     );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);
     for (const warning of warningsFor(kind, object, core.config.release, old, subresource)) warnings.add(warning);

@@ -1,7 +1,6 @@
 /** Applies a namespace's Pod Security Standard to pods, workloads and changes to the namespace itself. */
 import { kindByGroupKind, type Namespace, type Pod, type PodSpec, type PodTemplateSpec } from '#api';
 import { deepEqual, invalidObject, type KubeObject } from '#apimachinery';
-import { releaseNamed, removalWarning } from '#releases';
 import { allContainers } from '#rules';
 import type { Core } from '../core.ts';
 import { detailText, levels, levelText, policyOf, violations, type LevelVersion } from './policy.ts';
@@ -36,15 +35,8 @@ function checkPod(core: Core, attributes: AdmissionAttributes, labels: Record<st
   const { policy } = policyOf(labels);
   const { annotations = {} } = pod.metadata;
   if (!pod.spec) return;
-  const { release } = core.config;
-  const found = violations(release, policy.enforce, pod.spec, annotations);
-  if (found.length > 0) {
-    const standard = `PodSecurity "${levelText(policy.enforce)}"`;
-    const isKept = release.keeps('probeHosts') && violations(releaseNamed(), policy.enforce, pod.spec, annotations).length === 0;
-    if (!isKept) throw refuse(attributes, `violates ${standard}: ${detailText(found)}`);
-    attributes.warnings.add(removalWarning(`Support for a probe or lifecycle host under ${standard}`, 'podSecurityChecksProbeHosts'));
-    if (policy.warn.level === policy.enforce.level) return;
-  }
+  const found = violations(core.config.release, policy.enforce, pod.spec, annotations);
+  if (found.length > 0) throw refuse(attributes, `violates PodSecurity "${levelText(policy.enforce)}": ${detailText(found)}`);
   warn(core, attributes, policy.warn, pod.spec, annotations);
 }
 

@@ -3,7 +3,6 @@ import { kindByGroupKind, storageKey, type Kind, type Node, type Pod, type Subre
 import { badRequest, failure, forbidden, notFound, serviceUnavailable, type StatusError, type StatusReason } from '#apimachinery';
 import { header, type Duplex, type HeaderPairs, type HttpAnswer, type HttpRequest, type HttpResponse } from '#host';
 import { errorMessage } from '#stdlib';
-import { removalWarning } from '#releases';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
 import {
@@ -176,13 +175,10 @@ const kubeletPaths: Readonly<Record<string, string>> = { exec: 'exec', attach: '
  * Requires the `create` verb for exec, attach and portforward, in releases that check it. A WebSocket starts with a GET, so in older
  * releases `get` is enough to run commands.
  */
-function requireCreate({ config: { release }, authorizer }: Core, { info, user, warnings }: Exchange): void {
-  const change = 'AuthorizePodWebsocketUpgradeCreatePermission';
-  if (info.verb === 'create' || !release.has(change)) return;
+function requireCreate({ config: { release }, authorizer }: Core, { info, user }: Exchange): void {
+  if (info.verb === 'create' || !release.has('AuthorizePodWebsocketUpgradeCreatePermission')) return;
   const { allowed, reason } = authorizer.authorize(attributesOf({ ...info, verb: 'create' }, user));
-  if (allowed) return;
-  if (!release.keeps('execWithoutCreate')) throw forbidden({ group: '', resource: 'pods' }, info.name, reason ?? '');
-  warnings.add(removalWarning(`Access to pods/${info.subresource} without the verb create`, change));
+  if (!allowed) throw forbidden({ group: '', resource: 'pods' }, info.name, reason ?? '');
 }
 
 /** Serves exec, attach and portforward by upgrading both connections and relaying messages between them. */

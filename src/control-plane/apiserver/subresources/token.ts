@@ -3,7 +3,6 @@ import { kindByGroupKind, storageKey, type Kind, type Pod } from '#api';
 import { badRequest, conflict, formatGroupVersionKind, formatTime, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
 import { signToken } from '#client';
 import { randomUid } from '#host';
-import { refusalWarning } from '#releases';
 import type { BoundReference, ServiceAccountClaims } from '../authentication/service-account-token.ts';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { fieldWriteOf, recordManagedFields } from '../registry/write-context.ts';
@@ -112,7 +111,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
     Promise.allSettled([boundTo(core, namespace, name, request.spec?.boundObjectRef)]),
   ]);
   if (!account) throw notFound({ group: '', resource: 'serviceaccounts' }, name);
-  if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(core, exchange, metadata, account.metadata);
+  if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(metadata, account.metadata);
   const seconds = request.spec.expirationSeconds!;
   checkExpiration(seconds);
   const namesAudiences = Boolean(request.spec.audiences?.length);
@@ -151,15 +150,9 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
 }
 
 /** Checks the UID in a TokenRequest, if it has one, so that no token is issued for a recreated service account of the same name. */
-function matchUid(
-  { config }: Core,
-  { warnings }: Exchange,
-  request: TokenRequest['metadata'],
-  { name, uid }: TokenRequest['metadata'],
-): void {
+function matchUid(request: TokenRequest['metadata'], { name, uid }: TokenRequest['metadata']): void {
   request.uid ||= uid;
   if (request.uid === uid) return;
   const detail = `the UID in the token request (${request.uid}) does not match the UID of the service account (${uid})`;
-  if (!config.release.keeps('wrongTokenUid')) throw conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail);
-  warnings.add(refusalWarning(detail, 'TokenRequestServiceAccountUIDValidation'));
+  throw conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail);
 }

@@ -1,7 +1,6 @@
 /** VolumeRestrictions: lets only one pod use a ReadWriteOncePod claim. The real plugin also checks cloud disks, which the lab lacks. */
 import type { Pod } from '#api';
 import { objectKey } from '#apimachinery';
-import { mistakeWarning } from '#releases';
 import { unschedulable, type Handle, type Plugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 
@@ -11,11 +10,11 @@ const CONFLICT = 'node has pod using PersistentVolumeClaim with the same name an
 const claimKeysOf = ({ metadata, spec }: Pod): string[] =>
   (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: source }) => (source ? `${metadata.namespace ?? ''}/${source.claimName}` : []));
 
-export function volumeRestrictions({ release, storage, reportLimitation }: Handle): Plugin {
-  const takenClaim = (pod: Pod, nodes: readonly NodeInfo[]): string | undefined =>
+export function volumeRestrictions({ storage }: Handle): Plugin {
+  const hasTakenClaim = (pod: Pod, nodes: readonly NodeInfo[]): boolean =>
     claimKeysOf(pod)
       .filter((key) => storage.claims.get(key)?.spec?.accessModes?.includes('ReadWriteOncePod'))
-      .find((key) =>
+      .some((key) =>
         nodes.some(({ pods }) => pods.some((other) => objectKey(other) !== objectKey(pod) && claimKeysOf(other).includes(key))),
       );
   return {
@@ -24,12 +23,8 @@ export function volumeRestrictions({ release, storage, reportLimitation }: Handl
       { resource: 'AssignedPod', actions: ['Delete'] },
       { resource: 'PersistentVolumeClaim', actions: ['Add'] },
     ],
-    preFilter: (state, pod, nodes) => void state.set(NAME, takenClaim(pod, nodes)),
+    preFilter: (state, pod, nodes) => void state.set(NAME, hasTakenClaim(pod, nodes)),
     // The filter rejects each node, instead of preFilter rejecting the pod, so that preemption can free the claim.
-    filter: (state) => (state.get(NAME) && !release.keeps('sharedSinglePodClaims') ? unschedulable(CONFLICT) : undefined),
-    postBind(state, pod) {
-      const key = state.get(NAME) as string | undefined;
-      if (key) reportLimitation(pod, mistakeWarning(`another pod is already using the ReadWriteOncePod claim "${key}"`));
-    },
+    filter: (state) => (state.get(NAME) ? unschedulable(CONFLICT) : undefined),
   };
 }

@@ -16,7 +16,8 @@ const UNANSWERED = "a machine that is down or being restored can't be asked, and
 
 /** A change on `machine` that hasn't taken effect. For `not-copied`, `source` is the edited file on the workstation, and `path` its copy. */
 export type PendingChange = { readonly machine: string; readonly path: string } & (
-  Pick<management.UnitProblem, 'is' | 'unit' | 'program'> | { readonly is: 'not-copied'; readonly source: string }
+  | (Pick<management.UnitProblem, 'unit' | 'program'> & { readonly is: Exclude<management.UnitProblem['is'], 'refused-manifest'> })
+  | { readonly is: 'not-copied'; readonly source: string }
 );
 
 interface Copy {
@@ -91,7 +92,10 @@ export class PendingChanges {
 
   async #ofUnits(machine: string, stepMs: number): Promise<PendingChange[]> {
     const problems = (await this.lab.machines.inspect(machine, 'units')) as management.UnitProblem[] | undefined;
-    return (problems ?? []).flatMap(({ ageMs, ...problem }) => (ageMs < stepMs ? { ...problem, machine } : []));
+    // The kubelet has read a manifest that it refuses, so that change isn't pending.
+    return (problems ?? []).flatMap(({ ageMs, is, ...problem }) =>
+      ageMs < stepMs && is !== 'refused-manifest' ? { ...problem, is, machine } : [],
+    );
   }
 
   /** Reports a file that was edited during the step, if all its copies are older and differ from it. */

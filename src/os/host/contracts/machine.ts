@@ -51,6 +51,8 @@ export type PowerRequest = 'poweroff' | 'reboot';
 export interface PortState {
   /** The ports that accept connections from other pods. */
   readonly listening: readonly number[];
+  /** Set if the port accepts connections only on the loopback address. */
+  readonly isLoopbackOnly?: true;
   /** The NetworkPolicies that restrict the port, and whether they allow some clients or none. */
   readonly policies?: { readonly names: readonly string[]; readonly allows: 'some' | 'none' };
 }
@@ -67,8 +69,9 @@ export interface UnitProblem {
    * `not-started`: it's enabled, but hasn't been started since. `not-reloaded`: systemd hasn't read `path` since it changed. `changed`: the
    * running program hasn't. `copied`: it has the same command and environment as the unit named `program`. `not-retried`: it
    * couldn't start, and `path` has changed since. `cgroup-driver`: it started with another cgroup driver than `path` gives `program`.
+   * `refused-manifest`: it doesn't run the static pod in `path`, because that refers to API objects.
    */
-  readonly is: 'not-started' | 'not-retried' | 'not-reloaded' | 'changed' | 'copied' | 'cgroup-driver';
+  readonly is: 'not-started' | 'not-retried' | 'not-reloaded' | 'changed' | 'copied' | 'cgroup-driver' | 'refused-manifest';
   readonly unit: string;
   readonly program: string;
   readonly path: string;

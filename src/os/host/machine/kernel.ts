@@ -160,10 +160,6 @@ export interface NetworkMount {
 export interface Installation {
   /** Settings for the installed software, which the operating system doesn't read. */
   settings?: object;
-  /** If set, a shell allows a feature that only another shell has, and prints this warning. */
-  shellWarning?: ((problem: string) => string) | undefined;
-  /** If set, a generic program accepts options and input that the real one refuses, and prints this warning. */
-  programWarning?: ((problem: string) => string) | undefined;
 }
 
 /** Machine information, as /proc and uname report it. */

@@ -100,12 +100,7 @@ export const withOptions = (name: string, letters: DialectMessage, body: Builtin
   letters,
   async run(args, shell) {
     const known = messageFor(letters, shell.state.isLenient ? 'bash' : shell.state.dialect);
-    const ofBash = messageFor(letters, 'bash');
-    let options = tryOptions(args, ofBash);
-    if (known !== ofBash) {
-      const foreign = options instanceof OptionError ? undefined : options.sequence.find((option) => !known.includes(option.name ?? ''));
-      if (!foreign || !(await shell.tolerate(`${name} -${foreign.name}`))) options = tryOptions(args, known);
-    }
+    const options = tryOptions(args, known);
     return options instanceof OptionError ? refuseOption(shell, name, options) : body(options, shell, name);
   },
 });

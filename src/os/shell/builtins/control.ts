@@ -28,7 +28,7 @@ async function leave(name: 'exit' | 'return', args: readonly string[], shell: Ru
   const isBash = shell.state.dialect === 'bash';
   if (isBash && args[0] === '--') args = args.slice(1);
   const [word = '0'] = args;
-  if (!/^\s*[-+]?\d{1,19}\s*$/.test(word) || !(isBash || /^\s*\+?\d{1,10}\s*$/.test(word) || (await shell.tolerate(`${name} ${word}`)))) {
+  if (!/^\s*[-+]?\d{1,19}\s*$/.test(word) || !(isBash || /^\s*\+?\d{1,10}\s*$/.test(word) || shell.state.isLenient)) {
     await refuse(shell, name, { bash: `${args[0]}: numeric argument required`, dash: `Illegal number: ${args[0]}` });
     throw name === 'exit' ? new ShellExit(2) : new FunctionReturn(2);
   }
@@ -94,7 +94,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
   const { state } = shell;
   if (path === undefined) return state.dialect === 'dash' ? 0 : refuseUsage(shell, name, { bash: 'filename argument required', dash: '' });
   checkNestingLimit('source', name, state.sources + 1);
-  const hasArguments = rest.length > 0 && (state.dialect !== 'dash' || (await shell.tolerate('arguments for a sourced file')));
+  const hasArguments = rest.length > 0 && (state.dialect !== 'dash' || state.isLenient);
   const { outer } = shell.stack.enter('builtin', () => ({ outer: state.positional }));
   const run = (text: string): Promise<number> => untilReturn(shell, () => shell.runText(text, { kind: 'source', name: path }));
   state.sources++;

@@ -119,7 +119,7 @@ async function declareVariable(declaration: Declaration, word: string, shell: Ru
     return 0;
   }
   const [, name = '', subscript, append, text] = /^(\w+)(?:\[(.+?)\])?(?:(\+)?=([^]*))?$/.exec(word) ?? [];
-  const isPlain = state.dialect !== 'bash' && !state.isLenient && !(append && (await shell.tolerate(`+= in ${command}`)));
+  const isPlain = state.dialect !== 'bash' && !state.isLenient;
   const left = word.split('=')[0]!;
   if (!isName(isPlain ? left : name) || (subscript && !isScoped(command)))
     return refuse(shell, command, invalidName(subscript ? left : word, left));
@@ -178,9 +178,7 @@ const declaring = (command: string, letters: DialectMessage, implied = ''): Buil
     const { state } = shell;
     if (command === 'local' && state.scopes.length === 0)
       return fail(shell, command, { bash: 'can only be used in a function', dash: 'not in a function' });
-    const [own, ofBash] = [messageFor(letters, state.dialect), messageFor(letters, 'bash')];
-    const foreign = [...(/^-\w+/.exec(args[0] ?? '')?.[0] ?? '')].find((letter) => ofBash.includes(letter) && !own.includes(letter));
-    const known = state.isLenient || (foreign && (await shell.tolerate(`${command} -${foreign}`))) ? ofBash : own;
+    const known = messageFor(letters, state.isLenient ? 'bash' : state.dialect);
     const words = [...args];
     let [on, off] = [implied, ''];
     while (known && (isScoped(command) ? /^[-+]./ : /^-./).test(words[0] ?? '')) {

@@ -167,15 +167,15 @@ function sendSignal(signal: SignalOrProbe, word: string, shell: RunningShell): P
 }
 
 async function kill(args: readonly string[], shell: RunningShell): Promise<number> {
-  const { dialect } = shell.state;
+  const { dialect, isLenient } = shell.state;
   const words = [...args];
   if (words[0] === '-l' || (words[0] === '-L' && dialect === 'bash')) return listSignals(words.slice(1), shell);
   const option = /^-\w/.test(words[0] ?? '') ? words.shift()! : '-TERM';
-  const takesName = option === '-s' || (option === '-n' && (dialect === 'bash' || (await shell.tolerate('kill -n'))));
+  const takesName = option === '-s' || (option === '-n' && (dialect === 'bash' || isLenient));
   const name = takesName ? words.shift() : option.slice(1);
   if (name === undefined)
     return refuseKill(shell, { bash: `${option}: option requires an argument`, dash: 'No arg for -s option', ash: "bad signal name 's'" });
-  if (!signalNamed(name, dialect) && !(signalNamed(name, 'bash') && (await shell.tolerate(`the name ${name} in kill`)))) {
+  if (!signalNamed(name, dialect) && !(isLenient && signalNamed(name, 'bash'))) {
     const dash = option === '-s' ? `invalid signal number or name: ${name}` : `Illegal option -${name[0]}`;
     return refuseKill(shell, { bash: `${name}: invalid signal specification`, dash, ash: `bad signal name '${name}'` });
   }

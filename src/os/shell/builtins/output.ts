@@ -20,9 +20,6 @@ async function timeFormatter(shell: RunningShell): Promise<(seconds: number, for
     formatDate(seconds === -1 ? clock.wallMs() : seconds === -2 ? startMs : new Date(seconds * 1000).getTime() || 0, format);
 }
 
-/** For each dialect, the printf directives and escapes that bash supports but that dialect doesn't. */
-const FOREIGN_FORMATS = { bash: undefined, dash: /%[-\d]*q|%l+[diux]|\\[xuU](?=\p{AHex})/u, ash: /%[-\d]*q|%[-\d]+b|\\[uU](?=\p{AHex})/u };
-
 const printf: BuiltinBody = async ({ values, operands }, shell) => {
   const dialect = shell.state.isLenient ? 'bash' : shell.state.dialect;
   let target: Reference | undefined;
@@ -34,9 +31,7 @@ const printf: BuiltinBody = async ({ values, operands }, shell) => {
   if (format === undefined && dialect === 'ash') return shell.complain('usage: printf FORMAT [ARGUMENT...]').then(() => 2);
   if (format === undefined) return refuseUsage(shell, 'printf', { bash: '', dash: 'usage: printf format [arg ...]' });
   const formatTime = dialect === 'bash' && format.includes(')T') ? await timeFormatter(shell) : undefined;
-  const foreign = FOREIGN_FORMATS[dialect]?.exec(format.replace(/%%|\\\\/g, ''))?.[0];
-  const isTolerated = foreign && (await shell.tolerate(`${foreign} in printf`));
-  const { text, errors, status } = formatPrintf(format, args, backslashQuoted, { dialect: isTolerated ? 'bash' : dialect, formatTime });
+  const { text, errors, status } = formatPrintf(format, args, backslashQuoted, { dialect, formatTime });
   for (const error of errors) await shell.complain(error, dialect === 'ash' ? undefined : 'printf');
   await (target ? assignValue(shell, target, text.split('\0', 1)[0]!) : shell.writer(1).write(text));
   return status;
@@ -44,13 +39,10 @@ const printf: BuiltinBody = async ({ values, operands }, shell) => {
 
 const strictPrintf = withOptions('printf', { bash: 'v:', dash: '', ash: '*' }, printf);
 
-/**
- * Runs printf. A format that starts with `-`, such as `--- %s`, is an invalid option in bash and dash, unless the cluster tolerates
- * mistakes.
- */
-async function runPrintf(args: readonly string[], shell: RunningShell): Promise<number> {
+/** Runs printf. A format that starts with `-`, such as `--- %s`, is an invalid option in bash and dash. */
+function runPrintf(args: readonly string[], shell: RunningShell): Promise<number> {
   const looksLikeOption = /^-(?!v|-?$|-help$)/.test(args[0] ?? '');
-  const isFormat = looksLikeOption && (shell.state.dialect === 'ash' || (await shell.tolerate('a printf format that starts with "-"')));
+  const isFormat = looksLikeOption && (shell.state.dialect === 'ash' || shell.state.isLenient);
   return strictPrintf.run(isFormat ? ['--', ...args] : args, shell);
 }
 
@@ -63,12 +55,8 @@ async function test(name: 'test' | '[', args: readonly string[], shell: RunningS
   };
   if (name === '[' && args.at(-1) !== ']') return fail({ bash: "missing `]'", dash: 'missing ]' });
   const words = name === '[' ? args.slice(0, -1) : args;
-  const [operator = '', ...operands] = words.slice(Number(words[0] === '!'));
-  let scope = testScopeOf(shell);
-  if (scope.dialect !== 'bash' && /^-[av]$/.test(operator) && operands.length === 1 && (await shell.tolerate(`test ${operator}`)))
-    scope = { ...scope, dialect: 'bash' };
   try {
-    return evaluateTest(words, scope, name === '[' ? ']' : undefined) ? 0 : 1;
+    return evaluateTest(words, testScopeOf(shell), name === '[' ? ']' : undefined) ? 0 : 1;
   } catch (error) {
     if (error instanceof TestSyntaxError) return fail(error.messages);
     throw error;

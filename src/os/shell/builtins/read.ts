@@ -177,7 +177,7 @@ export const read: Builtin = withOptions(
     const [first] = options.operands;
     const invalid = dialect === 'ash' ? options.operands.find((name) => !isName(name)) : undefined;
     if (invalid !== undefined) return shell.complain(`read: '${invalid}': bad variable name`).then(() => 1);
-    const lacksName = dialect === 'dash' && first === undefined && !options.has('a') && !(await shell.tolerate('read without a variable'));
+    const lacksName = dialect === 'dash' && first === undefined;
     const checked = dialect === 'ash' ? [...'ntu'].flatMap((name) => options.last(name) ?? []) : options.sequence;
     const problem = lacksName ? 'arg count' : checked.map((option) => problemOf(shell, option)).find(Boolean);
     if (problem) return fail(shell, 'read', problem);

@@ -28,17 +28,12 @@ async function run(args: readonly string[], shell: RunningShell): Promise<number
   const { dialect } = state;
   const known = SET_OPTIONS[state.isLenient ? 'bash' : dialect];
   const names = [...known.keys()];
-  // Refuse pipefail in dash even if the cluster tolerates mistakes, because scripts try setting it to detect whether it's supported.
-  const isTolerated = async (name: string): Promise<boolean> =>
-    SET_OPTIONS.bash.has(name) && name !== 'pipefail' && shell.tolerate(`the option ${name}`);
   const rest = [...args];
   const changes: [sign: string, name: string | undefined][] = [];
   while (/^(\+|-(?!-?$))/.test(rest[0] ?? '')) {
     const [sign = '', ...letters] = rest.shift()!;
     for (const letter of letters) {
-      let name = names.find((candidate) => known.get(candidate) === letter);
-      const [ofBash] = [...SET_OPTIONS.bash].find((entry) => entry[1] === letter) ?? [];
-      if (!name && ofBash && (await isTolerated(ofBash))) name = ofBash;
+      const name = names.find((candidate) => known.get(candidate) === letter);
       if (!name && letter !== 'o') return refuseUsage(shell, 'set', invalidOption((dialect === 'dash' ? '-' : sign) + letter));
       changes.push([sign, name ?? (dialect === 'bash' && /^([-+]|$)/.test(rest[0] ?? '') ? undefined : rest.shift())]);
     }
@@ -47,7 +42,7 @@ async function run(args: readonly string[], shell: RunningShell): Promise<number
     if (name === undefined) {
       const title = dialect === 'dash' && sign === '-' ? ['Current option settings'] : [];
       await printLines(shell, [...title, ...names.map((option) => optionLine(state, option, sign === '+'))]);
-    } else if (known.has(name) || (await isTolerated(name))) await changeOption(shell, name, sign === '-');
+    } else if (known.has(name)) await changeOption(shell, name, sign === '-');
     else if (dialect === 'ash') return shell.complain(`illegal option ${sign}o ${name}`, 'set').then(() => 1);
     else return refuse(shell, 'set', { bash: `${name}: invalid option name`, dash: `Illegal option -o ${name}` }, 2);
   }

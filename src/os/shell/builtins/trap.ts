@@ -14,9 +14,7 @@ const trapNamed = (word: string, dialect: Dialect): string | undefined =>
 export const trap: Builtin = withOptions('trap', { bash: 'lp', dash: '' }, async ({ has, operands }, shell) => {
   const { state } = shell;
   const dialect = state.isLenient ? 'bash' : state.dialect;
-  const foreign = operands.slice(Number(operands.length > 1)).find((word) => !trapNamed(word, dialect) && trapNamed(word, 'bash'));
-  const naming = foreign && (await shell.tolerate(`the name ${foreign} in trap`)) ? 'bash' : dialect;
-  const nameOf = (word: string): string | undefined => trapNamed(word, naming);
+  const nameOf = (word: string): string | undefined => trapNamed(word, dialect);
   const forEachSignal = (words: readonly string[], action: (name: string) => unknown): Promise<number> =>
     forEachOperand(words, async (word) => {
       const name = nameOf(word);

@@ -1,6 +1,6 @@
 /** Programs that run or locate a command, with the shell's lookup rules: env, timeout, time, nice, nohup, setsid, which. Also printenv. */
-import { LOGIN_DEFAULT, startMsOf, type Program } from '#host';
-import { applet, MisuseError, tolerate, UsageError, type GivenOptions, type Tool } from '../applet.ts';
+import { startMsOf, type Program } from '#host';
+import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../applet.ts';
 import { parseSignal } from '../jobs.ts';
 import { notFoundText, prepareLaunch, runProgram, spawnChild, type Launch } from '../launch.ts';
 import { fileErrorText } from '../messages.ts';
@@ -47,11 +47,9 @@ export const env = (programs: Programs): Program =>
         const word = words.shift()!;
         const name = word.slice(0, word.indexOf('='));
         variables[name] = word.slice(name.length + 1);
-        if (variables[LOGIN_DEFAULT] === name) delete variables[LOGIN_DEFAULT];
       }
       if (words.length === 0) return process.stdout.write(listing(variables, options)).then(() => 0);
-      if (options.has('0') && !process.isBusybox && !(await tolerate(process, 'refuses -0 with a command')))
-        throw new MisuseError('cannot specify --null (-0) with command', 125);
+      if (options.has('0') && !process.isBusybox) throw new MisuseError('cannot specify --null (-0) with command', 125);
       const cwd = resolvePath(process.cwd, options.value('C') ?? '.');
       const kind = options.has('C') ? process.files.stat(cwd)?.kind : 'directory';
       if (kind !== 'directory')

@@ -14,7 +14,7 @@ import { Stack } from './stack.ts';
 const POSITION = 'position';
 const TOO_LARGE = 'too-large';
 
-interface SavedScript extends Pick<ShellHost, 'background' | 'pendingTraps' | 'tolerated' | 'startedMs'> {
+interface SavedScript extends Pick<ShellHost, 'background' | 'pendingTraps' | 'startedMs'> {
   readonly stack: Stack;
   readonly stdin: SharedReader;
   readonly signal: Signal | undefined;
@@ -85,10 +85,10 @@ export class KeptScript {
     return shell;
   }
 
-  #resume(shell: Interpreter, { signal, background, pendingTraps, tolerated, startedMs, substitutions }: SavedScript): void {
+  #resume(shell: Interpreter, { signal, background, pendingTraps, startedMs, substitutions }: SavedScript): void {
     resumeShell(shell, this.#frame);
     shell.job.signal = signal;
-    Object.assign(shell.host, { pendingTraps, tolerated, startedMs });
+    Object.assign(shell.host, { pendingTraps, startedMs });
     shell.host.counts.substitutions = substitutions;
     for (const running of background)
       this.#finishers.get(running.job)!(runInBackground(shell, running, commandAt(running.script, running.offset)));
@@ -101,9 +101,9 @@ export class KeptScript {
   }
 
   #save(): Encoded | typeof TOO_LARGE {
-    const { background, pendingTraps, tolerated, startedMs, counts } = this.session.host;
+    const { background, pendingTraps, startedMs, counts } = this.session.host;
     const own = { stack: this.#stack, stdin: this.stdin, signal: this.#job?.signal, substitutions: counts.substitutions };
-    const script: SavedScript = { ...own, background, pendingTraps, tolerated, startedMs };
+    const script: SavedScript = { ...own, background, pendingTraps, startedMs };
     return encodeScript(script, this.#streams) ?? TOO_LARGE;
   }
 }

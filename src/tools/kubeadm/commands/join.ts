@@ -103,7 +103,6 @@ const waitBootstrap: JoinPhase = {
   about: 'Wait until the kubelet is healthy and has its certificate',
   flags: 'config cri-socket dry-run',
   shownSince: 'kubeadmWaitBootstrapPhase',
-  splitFrom: 'kubelet-start',
   run: (run) => run.changes.perform('wait for the kubelet to bootstrap', () => awaitJoinedKubelet(run)),
 };
 

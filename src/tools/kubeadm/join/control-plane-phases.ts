@@ -170,7 +170,6 @@ export const etcdJoin: JoinPhase = {
   about: 'Add this node to etcd as a learner, and then promote it',
   flags: `${FLAGS} apiserver-advertise-address node-name patches`,
   since: 'kubeadmEtcdJoinPhase',
-  splitFrom: 'control-plane-join/etcd',
   run: ifControlPlane(addEtcdMember),
 };
 

@@ -3,7 +3,6 @@
  * has an admission webhook and no default IngressClass. Unlike most upstream manifests, it keeps the add-on's host ports and toleration, so
  * that the controller is reachable in every cluster topology.
  */
-import { mistakeWarning } from '#releases';
 import ADMISSION from './ingress-nginx-admission.yaml?raw';
 
 const HEADER = `# This is the lab's version of ingress-nginx's manifest. With every provider, it uses its node's ports 80 and 443 and can run on a
@@ -22,25 +21,14 @@ const WEBHOOK_VOLUME = `      volumes:
         - {name: webhook-cert, secret: {secretName: ingress-nginx-admission}}
 `;
 
-/**
- * Returns the add-on's manifest for a lab that tolerates mistakes. It only adds annotations, which make the ingress controller and the API
- * server warn about an Ingress that works here but would fail with the upstream manifest.
- */
-function tolerantManifest(addon: string, version: string, needsClass: boolean): string {
-  const warning = mistakeWarning("the Ingress has no ingressClassName, and ingress-nginx's manifest sets no default class");
-  const annotations = [`upstream-version: ${version}`, ...(needsClass ? [`default-class-warning: "${warning}"`] : [])];
-  return addon.replace(/^.*is-default-class.*\n/m, (line) => line + annotations.map((each) => `    tabernetes.dev/${each}\n`).join(''));
-}
-
 /** Returns the manifest at one of the upstream URLs. */
-export function ingressNginxManifest(addon: string, { hostname, pathname }: URL, isTolerant = false): string {
+export function ingressNginxManifest(addon: string, { hostname, pathname }: URL): string {
   const provider = hostname.startsWith('kind.') ? 'kind' : /provider\/([^/]+)/.exec(pathname)?.[1];
   const ownVersion = /controller:(v\S+)/.exec(addon)![1]!;
   const version = /controller-v?(\d+\.\d+\.\d+)/.exec(pathname)?.[1]?.replace(/^/, 'v') ?? ownVersion;
   // Before ingress-nginx 1.0, the controller served an Ingress without a class on every provider.
   const isBeforeClasses = version.startsWith('v0.');
   const needsClass = provider !== 'kind' && !isBeforeClasses;
-  if (isTolerant) return tolerantManifest(addon, version, needsClass);
   let text = addon
     .replace(/^(#.*\n)+/, HEADER)
     .replace(/^ {2}annotations:\n.*\n.*is-default-class.*\n/m, '')

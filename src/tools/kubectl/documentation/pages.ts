@@ -1,6 +1,6 @@
 /** Serves the lab's built-in copies of well-known manifests under their Internet URLs. The manifests are loaded on first use. */
 import type { Process } from '#host';
-import { chooseVersion, releaseOf } from '#releases';
+import { chooseVersion } from '#releases';
 import { POD_NETWORK_ADVICE, unsupportedNetworkIn } from '#rules';
 
 /** The URL of the lab's Helm chart repository. It's defined here so that curl can recognize it without loading Helm. */
@@ -95,7 +95,7 @@ export async function examplePage(process: Process, url: URL): Promise<string | 
   const withoutQuery = url.origin + url.pathname;
   if (INGRESS_NGINX.test(withoutQuery)) {
     const { ingressNginxManifest } = await process.load(loadIngressNginx);
-    return ingressNginxManifest(await process.asset('ingress-nginx'), url, releaseOf(process).keeps('ingressWithoutClass'));
+    return ingressNginxManifest(await process.asset('ingress-nginx'), url);
   }
   if (GATEWAY_API.test(withoutQuery)) return withVersionNote(process, url, await process.asset('gateway-crds'));
   if (GATEWAY_BASES.test(withoutQuery)) return GATEWAY_KUSTOMIZATION;

@@ -1,6 +1,6 @@
 /** apt-get and apt. To install or remove packages, they print the planned changes, ask for confirmation and then apply them. */
 import { discardWriter, type Process, type Program } from '#host';
-import { compareVersions, olderReleaseNote } from '#releases';
+import { compareVersions } from '#releases';
 import {
   APT_OPTIONS,
   aptProgram,
@@ -140,9 +140,4 @@ async function run(given: Process, options: GivenOptions): Promise<number> {
   return ['install', 'reinstall', ...UPGRADES, ...REMOVALS].includes(verb) ? change(process, options, verb) : query(given, options);
 }
 
-export const aptGet: Program = withOptionSpec(APT_OPTIONS, async (process) => {
-  const exitCode = await aptProgram(run)(process);
-  const note = exitCode && olderReleaseNote(process, process.argv.filter((word) => /^(kube|cri-tools)/.test(word)).join(' '));
-  if (note) await process.stderr.write(note);
-  return exitCode;
-});
+export const aptGet: Program = withOptionSpec(APT_OPTIONS, aptProgram(run));

@@ -45,24 +45,17 @@ async function readEntries(archive: ByteReader): Promise<ArchiveEntry[]> {
   return entries;
 }
 
-async function unpack(
-  { files, cwd, stderr }: Process,
-  options: GivenOptions,
-  entries: readonly ArchiveEntry[],
-  target: string,
-): Promise<void> {
+function unpack({ files, cwd }: Process, options: GivenOptions, entries: readonly ArchiveEntry[], target: string): void {
   const root = resolvePath(cwd, target);
   const areSeveral = options.has('d') || entries.filter(({ name }) => !/\/./.test(name)).length > 1;
   // When several files are copied, create the target directory if it's missing. As in OpenSSH 9, that happens only on a remote target (-t).
   if (areSeveral && options.has('t') && !files.stat(root)) files.makeDirectory(root);
   const isDirectory = files.stat(root)?.kind === 'directory';
   if (!isDirectory && (areSeveral || options.operands.length > 2)) throw new UsageError(`scp: ${target}: Not a directory`);
-  if (!isDirectory && target.endsWith('/') && entries[0]?.kind === 'file')
-    throw new UsageError(`scp: ${options.has('t') ? 'dest open' : 'open local'} "${target}": No such file or directory`);
-  // Unlike the real scp, create a missing parent directory, because lessons for earlier versions of the lab may rely on that.
-  if (!files.stat(directoryName(root))) {
-    files.makeDirectory(directoryName(root), { recursive: true });
-    await stderr.write(`Note: on a real machine, you'd first create the directory ${directoryName(root)}.\n`);
+  const isFile = entries[0]?.kind === 'file';
+  if (!files.stat(directoryName(root)) || (!isDirectory && target.endsWith('/') && isFile)) {
+    const action = options.has('t') ? (isFile ? 'dest open' : 'remote mkdir') : isFile ? 'open local' : 'local mkdir';
+    throw new UsageError(`scp: ${action} "${target}": No such file or directory`);
   }
   for (const { name, kind, mode, content, modifiedSeconds } of entries) {
     if (name.split('/').includes('..')) throw new UsageError(`scp: unexpected filename: ${name}`);
@@ -94,7 +87,7 @@ async function copy(process: Process, options: GivenOptions): Promise<number> {
   for (const { host, path } of sources) packed.push(await (host === undefined ? pack(process, options, [path]) : download(host, path)));
   const entries = packed.flatMap(([tree]) => tree);
   if (entries.length === 0) return 1;
-  if (target.host === undefined) await unpack(process, options, entries, target.path);
+  if (target.host === undefined) unpack(process, options, entries, target.path);
   else await remotely(target.host, sources.length > 1 ? 'td' : 't', target.path, readerOf(archiveOf(entries)));
   return Math.max(...packed.map(([, status]) => status));
 }
@@ -109,6 +102,6 @@ export const scp: Program = sshCommand(async (process) => {
   }
   if (!options.has('t')) return copy(process, options);
   if (options.operands.length !== 1) throw new UsageError('scp: ambiguous target');
-  await unpack(process, options, await readEntries(process.stdin), options.operands[0]!);
+  unpack(process, options, await readEntries(process.stdin), options.operands[0]!);
   return 0;
 });

@@ -2,7 +2,6 @@
  * sshd starts a shell for a client with a certificate from the lab's CA or an authorized key.
  * One streaming RPC carries the session's input, output and terminal events.
  */
-import { loginKubeconfig } from '#client';
 import type { page } from '#contracts';
 import {
   createPipe,
@@ -20,19 +19,12 @@ import {
   type RpcCall,
   type RpcStream,
 } from '#host';
-import { releaseOf } from '#releases';
 import { bytesOf } from '#stdlib';
 import { fileLines, type User } from '../system/accounts.ts';
 import { admit, portsOf, readServerConfig, SSHD_CONFIG, type ServerConfig } from './access.ts';
 import { createAgent, removeAgent } from './agent-socket.ts';
 import { ALIVE, HOST_CERTIFICATE, HOST_KEY, OPEN, USER_CA, type FromClient, type FromServer, type OpenRequest } from './protocol.ts';
 import { uplinkToClient } from './uplink.ts';
-
-/**
- * If this marker file exists, ssh logins don't set KUBECONFIG. Machines saved by earlier lab versions lack the file, so their logins still
- * set the variable, because root's own kubeconfig may be missing or outdated there.
- */
-export const PLAIN_LOGINS_MARKER = '/var/lib/cloud/instance/plain-logins';
 
 /** Reads /etc/environment. Like pam_env, it drops `export`, comments and the quotes around a value, but expands nothing. */
 const systemVariables = (files: Files): [name: string, value: string][] =>
@@ -41,8 +33,7 @@ const systemVariables = (files: Files): [name: string, value: string][] =>
     return name ? [[name, value.replace(/^["'](.*?)["']?$/, '$1')]] : [];
   });
 
-function loginEnvironment(process: Process, { user, home }: User, terminalName: string | undefined): Record<string, string> {
-  const { files } = process;
+function loginEnvironment({ files }: Process, { user, home }: User, terminalName: string | undefined): Record<string, string> {
   return {
     HOME: home,
     USER: user,
@@ -53,7 +44,6 @@ function loginEnvironment(process: Process, { user, home }: User, terminalName: 
     EDITOR: 'vi',
     PS1: '\\u@\\h:\\w\\$ ',
     ...(terminalName !== undefined && { TERM: terminalName }),
-    ...((releaseOf(process).keeps('loginKubeconfig') || !files.stat(PLAIN_LOGINS_MARKER)) && loginKubeconfig(files)),
     ...Object.fromEntries(systemVariables(files)),
   };
 }

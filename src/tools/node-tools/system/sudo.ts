@@ -1,5 +1,5 @@
 /** sudo runs a command as root or as another user. It never asks for a password, as is usual on cloud VMs. */
-import { LOGIN_DEFAULT, type Credentials, type Process, type Program } from '#host';
+import type { Credentials, Process, Program } from '#host';
 import {
   prepareLaunch,
   readOptions,
@@ -85,7 +85,6 @@ async function run(process: Process, programs: Programs): Promise<number> {
   const options = readOptions(process.argv, SPEC);
   const words = [...options.operands];
   for (let found; (found = /^([A-Za-z_]\w*)=([^]*)$/.exec(words[0] ?? '')); words.shift()) variables[found[1]!] = found[2]!;
-  if (Object.hasOwn(variables, process.env[LOGIN_DEFAULT] ?? '')) variables[LOGIN_DEFAULT] = '';
   // Options may also come after the variables, as in `sudo A=1 -u bob id`. Move the variables into the environment and parse again.
   if (words.length < options.operands.length && words[0]?.startsWith('-')) {
     const before = process.argv.slice(0, -options.operands.length);

@@ -5,14 +5,16 @@
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { decisions, management } from '#lab';
+import { initAndAppStatuses } from '#rules';
 import { ignoreFailure } from '#stdlib';
 import { CHECKED_PROGRAMS, KIND_PATHS, type Facts, type Kind, type KubeObject, type PodObject } from '#diagnoses';
+import { requestApi } from './api.ts';
 import { followList } from './follow-list.svelte.ts';
 import { leasesOfOthers } from './other-actors.ts';
 import type { LabView } from './lab-view.svelte.ts';
 import { WatchedList } from './watched-list.svelte.ts';
 
-/** No more ports are followed once this many lists and ports are being followed. */
+/** No more ports or logs are followed once this many lists, ports and logs are being followed. */
 const FOLLOWED_MAX = 100;
 /** A list or a port is dropped after no diagnosis has needed it for this much lab time. */
 const UNUSED_MS = 30_000;
@@ -20,11 +22,14 @@ const UNUSED_MS = 30_000;
 const UNITS_AGAIN_MS = 5_000;
 /** Pods and scripts install files without a user's command, so a machine is asked what it has after this much lab time. */
 const INSTALLATION_AGAIN_MS = 2_000;
+/** Limits the part of a failed container's log that is searched for a well-known error. */
+const LOG_TAIL = 'tailLines=20&limitBytes=8192';
 
 export class LiveFacts implements Facts {
   readonly #view: LabView;
   readonly #lists = new SvelteMap<string, WatchedList<KubeObject>>();
   readonly #ports = new SvelteMap<string, decisions.PortState | undefined>();
+  readonly #logs = new SvelteMap<string, string | undefined>();
   readonly #units = new SvelteMap<string, readonly management.UnitProblem[] | undefined>();
   readonly #installations = new SvelteMap<string, management.Installation | undefined>();
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no view reads it
@@ -93,7 +98,7 @@ export class LiveFacts implements Facts {
       const answer = (answers as decisions.PortState[] | undefined)?.[0];
       if (this.#stops.has(key) && JSON.stringify(answer) !== JSON.stringify(this.#ports.get(key))) this.#ports.set(key, answer);
     };
-    if (this.#stops.has(key) || this.#stops.size - untrack(() => this.#units.size) < FOLLOWED_MAX)
+    if (this.#stops.has(key) || this.#hasRoom())
       this.#follow(key, () => {
         $effect(() => {
           void view.nowMs;
@@ -101,6 +106,24 @@ export class LiveFacts implements Facts {
         });
       });
     return this.#ports.get(key);
+  }
+
+  /** Reads the log once for each exit. Until the next one has arrived, it returns the last, so that the diagnosis doesn't flicker. */
+  log({ metadata, status }: PodObject, container: string, isPrevious: boolean): string | undefined {
+    const { state, lastState } = initAndAppStatuses(status).find(({ name }) => name === container) ?? {};
+    const key = `log ${metadata.uid} ${container}`;
+    const exitKey = `${key} ${(isPrevious ? lastState : state)?.terminated?.finishedAt}`;
+    const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log?container=${container}&previous=${isPrevious}&${LOG_TAIL}`;
+    const ask = async (): Promise<void> => {
+      const { lab } = this.#view;
+      const text = await ignoreFailure(lab && requestApi(lab, path), 'without the log, the diagnosis names the command that shows it');
+      if (this.#stops.has(key)) this.#logs.set(key, text);
+    };
+    if (this.#stops.has(exitKey) || this.#hasRoom()) {
+      this.#follow(key, () => undefined);
+      this.#follow(exitKey, () => void ask());
+    }
+    return this.#logs.get(key);
   }
 
   /** Asks the machine once, and again whenever a user changes it or one of its components changes state. */
@@ -167,8 +190,12 @@ export class LiveFacts implements Facts {
     });
   }
 
+  #hasRoom(): boolean {
+    return this.#stops.size - untrack(() => this.#units.size) < FOLLOWED_MAX;
+  }
+
   #stop(key: string): void {
     this.#stops.get(key)?.();
-    for (const map of [this.#stops, this.#lists, this.#ports, this.#units, this.#installations]) map.delete(key);
+    for (const map of [this.#stops, this.#lists, this.#ports, this.#logs, this.#units, this.#installations]) map.delete(key);
   }
 }

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { etcd, etcdutl } from '#etcd';
 import { etcdctl, printerOf } from '#etcdctl';
-import type { Process, Program } from '#host';
+import type { Program } from '#host';
 import { RELEASE_VARIABLE, releaseNamed, type Minor } from '#releases';
 import { parseEtcdFlags } from '../../../../src/control-plane/etcd/command-line.ts';
 import { configOf } from '../../../../src/control-plane/etcd/config.ts';
@@ -18,18 +18,15 @@ programs.set('etcdctl', etcdctl(programs));
 
 interface Options {
   readonly at?: number;
-  readonly keepsRemoved?: boolean;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-function spawn(cluster: EtcdCluster, minor: Minor, line: string, { at = 1, keepsRemoved = false, env }: Options = {}) {
+function spawn(cluster: EtcdCluster, minor: Minor, line: string, { at = 1, env }: Options = {}) {
   const [name = '', ...argv] = line.split(' ');
   const chunks: unknown[] = [];
   const out = { write: (chunk: unknown) => Promise.resolve(void chunks.push(chunk)), close: () => undefined };
-  const program: Program = (process) =>
-    programs.get(name)!({ ...process, installation: { settings: { oldBehaviors: keepsRemoved ? ['removedFeatures'] : [] } } } as Process);
   const options = { name, argv, env: { ...env, [RELEASE_VARIABLE]: minor }, stdout: out, stderr: out };
-  return { child: cluster.simulation.machine(memberName(at))!.spawn(program, options), output: () => chunks.join('') };
+  return { child: cluster.simulation.machine(memberName(at))!.spawn(programs.get(name)!, options), output: () => chunks.join('') };
 }
 
 async function run(...args: Parameters<typeof spawn>): Promise<string> {
@@ -57,8 +54,8 @@ async function clusterWithKeys(size: number, flags: readonly string[] = []): Pro
 }
 
 describe("etcd's flags", () => {
-  const configFor = (minor: Minor, line: string, keepsRemoved = false) => {
-    const release = releaseNamed(minor, keepsRemoved ? ['removedFeatures'] : []);
+  const configFor = (minor: Minor, line: string) => {
+    const release = releaseNamed(minor);
     return configOf(parseEtcdFlags(line.split(' '), release), release);
   };
 
@@ -78,7 +75,6 @@ describe("etcd's flags", () => {
     expect(configFor('1.33', old)).toMatchObject({ watchProgressNotifyMs: 5_000, warnings: [], snapshotCount: 100_000 });
     expect(configFor('1.34', old)).toMatchObject({ watchProgressNotifyMs: 5_000, warnings: [expect.stringContaining('deprecated')] });
     expect(configFor('1.34', '--watch-progress-notify-interval=5s')).toMatchObject({ watchProgressNotifyMs: 5_000, snapshotCount: 10_000 });
-    expect(configFor('1.35', '--enable-v2', true).warnings).toEqual([expect.stringContaining('removed with Kubernetes 1.34')]);
   });
 });
 
@@ -142,8 +138,6 @@ describe('etcdctl and etcdutl', () => {
     const { hash } = await cluster.settle(cluster.client(1).hashKv({ revision: 3 }));
     expect(await run(cluster, '1.35', 'etcdutl hashkv /s.db --rev=3')).toContain(`${hash}, 3, `);
     expect(await run(cluster, '1.33', 'etcdutl hashkv /s.db')).toContain('unknown command');
-    const kept = await run(cluster, '1.35', 'etcdctl snapshot restore /s.db --data-dir=/b', { keepsRemoved: true });
-    expect(kept).toMatch(/^Warning: etcdctl snapshot restore was removed.*restored snapshot/s);
     const env = { ETCDCTL_API: '3' };
     expect(await run(cluster, '1.33', 'etcdctl get b', { env })).toBe('b\n3\n');
     expect(await run(cluster, '1.35', 'etcdctl get b', { env })).toMatch(/unrecognized environment variable.*\nb\n3\n/);

@@ -2,10 +2,8 @@
 // @covers src/os/host/network/network-stack/port-states.ts
 // @covers src/texts/en/failures.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { decisions } from '#lab';
-import { diagnoseSubject } from '../../../../src/diagnoses/failures/diagnose.ts';
-import { KIND_PATHS, type Facts } from '../../../../src/diagnoses/failures/diagnosis.ts';
 import type { EventObject, PodObject } from '../../../../src/diagnoses/objects.ts';
+import { askWhy, type Why } from './ask-why.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
 import { resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';
@@ -13,42 +11,18 @@ import { undoAfterTest } from '../../undo.ts';
 describe('“Why?”', () => {
   let student: Student;
   let events: readonly EventObject[];
+  let why: Why;
   let pods: readonly PodObject[];
-  const known = new Map<string, unknown>();
-  let machines: Facts['machines'];
-  const settle = <T>(promise: Promise<T>): Promise<T> => student.settle(promise, 60_000, 'the lab answers');
 
   async function advance(ms: number): Promise<void> {
     await student.simulation.run(ms);
-    known.clear();
-    machines = new Map((await settle(student.lab.machines.list())).map((each) => [each.name, each]));
+    why = await askWhy(student);
     events = await student.list('/api/v1/events');
     pods = (await student.list('/api/v1/pods')) as readonly PodObject[];
   }
 
   const apply = (items: readonly object[]): Promise<string> =>
     student.sh(`${hereDocument('all.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))}\nkubectl apply -f all.json`);
-
-  /** The explanations for `name`, or for `namespace/name`. */
-  async function why(plural: string, path: string): Promise<string> {
-    const [name = '', namespace] = path.split('/').reverse();
-    // As on the page, a fact is unknown until it has been asked for.
-    const asked = new Map<string, () => Promise<unknown>>();
-    const read = <T>(key: string, load: () => Promise<unknown>): T => (known.has(key) || asked.set(key, load), known.get(key) as T);
-    const diagnoses = diagnoseSubject(
-      { kind: plural, name, namespace },
-      {
-        machines,
-        list: (kind) => read(kind, () => student.list(KIND_PATHS[kind])),
-        port: ({ spec, status }, port, protocol) =>
-          read<decisions.PortState[] | undefined>([status?.podIP, port, protocol].join(), () =>
-            settle(student.lab.machines.inspect(spec.nodeName!, 'kernel', [{ address: status?.podIP, port, protocol }])),
-          )?.[0],
-      },
-    );
-    for (const [key, load] of asked) known.set(key, await load());
-    return asked.size > 0 ? why(plural, path) : diagnoses.map(({ cause, advice = '' }) => `${cause} ${advice}`.trim()).join('\n');
-  }
 
   beforeAll(async () => {
     student = await resumedCluster('why', { controlPlanes: 1, workers: 1 });

@@ -6,7 +6,7 @@ it.each([
   ['1.35', true],
   ['1.36', false],
 ] as const)('%s boots and runs a pod', async (kubernetesVersion, isOlder) => {
-  const { sh, lab } = await bootedCluster('boot', { controlPlanes: 1, workers: 1, kubernetesVersion, keepsRemoved: true });
+  const { sh, lab } = await bootedCluster('boot', { controlPlanes: 1, workers: 1, kubernetesVersion });
   onTestFinished(() => lab.close());
   const prints = async (line: string, text: string): Promise<boolean> => (await sh(`${line} 2>&1`)).includes(text);
   await sh('kubectl create deployment web --image=nginx && kubectl rollout status deployment web');
@@ -15,5 +15,5 @@ it.each([
   expect(await prints('kubectl get pods -n kube-system -o yaml', 'flexvolume-dir')).toBe(isOlder);
   expect(await prints('kubectl logs -n kube-system etcd-control-plane', '--snapshot-count is deprecated')).toBe(isOlder);
   expect(await prints('ssh worker-1 kubeadm upgrade node', 'Writing kubelet environment file')).toBe(isOlder);
-  expect(await prints('kubectl alpha kuberc view -h', 'was removed with Kubernetes 1.36')).toBe(!isOlder);
+  expect(await prints('{ kubectl alpha -h || true; }', 'kuberc')).toBe(isOlder);
 });

@@ -86,7 +86,7 @@ const SESSION: readonly [line: string, output: string | RegExp][] = [
     'cloned\n',
   ],
   ['ssh a scp x.crt workstation:/tmp/sent; cat /tmp/sent', '1\n'],
-  ['scp x.crt a:/made/for/it; ssh a cat /made/for/it', /first create the directory \/made\/for.\n1\n$/],
+  ['scp x.crt a:/missing/x.crt; echo $?', /dest open "\/missing\/x.crt": No such file or directory\n1\n$/],
   ['ln -s absent d/broken; scp -r d a:partly; echo $?; ssh a ls partly', /broken": No such.*\n1\nempty\nx.crt\n$/],
   ['mkdir loop; ln -s . loop/a; ln -s . loop/b; scp -r loop a:', /many levels/],
   ['mkdir s in; ln -s ../out s/l; tar cf l.tar -C s l l/x.crt; rm out/x.crt; tar xf l.tar -C in 2>/dev/null; echo $?; ls out', '2\n'],

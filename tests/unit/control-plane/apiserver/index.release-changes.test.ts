@@ -2,21 +2,17 @@
 // @covers src/kubernetes/api/core/mount-validation.ts
 // @covers src/kubernetes/api/core/pod-annotations.ts
 // @covers src/kubernetes/api/error-wording.ts
-// @covers src/kubernetes/api/legacy-validation-fallback.ts
 // @covers src/kubernetes/releases/changes/api.ts
 // @covers src/kubernetes/releases/changes/feature-gates.ts
 // @covers src/kubernetes/releases/changes/schema.ts
-import { beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MINORS, releaseNamed, type Minor } from '#releases';
-import { completeSpec, oldBehaviorsOf, withCurrentVersion } from '#spec';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
 import { CHANGED_ANSWERS, create, JOBS, patch, pod, PODS, SETUP, workload } from './release-cases.ts';
 
-async function prepared(minor: Minor, keepsRemoved = false): Promise<Lab> {
-  const lab = await startLab({
-    config: { release: releaseNamed(minor, keepsRemoved ? oldBehaviorsOf({ spec: completeSpec(withCurrentVersion({})) }) : []) },
-  });
+async function prepared(minor: Minor): Promise<Lab> {
+  const lab = await startLab({ config: { release: releaseNamed(minor) } });
   for (const request of SETUP) {
     const { status, text } = await lab.ask(request);
     expect(status, text).toBeLessThan(300);
@@ -54,50 +50,6 @@ it('keeps to the version of the Pod Security Standards that a namespace pins', a
   expect((await (await labOf('1.35')).ask(request)).status).toBe(201);
 });
 
-it("only warns of a probe's host if the cluster names no version", async () => {
-  const lab = await prepared('1.35', true);
-  const probe = { livenessProbe: { tcpSocket: { host: 'example.com', port: 80 } } };
-  expect((await lab.ask(pod({ hostPID: true }, probe, 'guarded'))).status).toBe(403);
-  const { status, header } = await lab.ask(pod({}, probe, 'guarded'));
-  expect([status, header('warning')]).toEqual([201, expect.stringContaining('removed with Kubernetes 1.34')]);
-});
-
-describe('in a cluster that names no version', () => {
-  let lab: Lab;
-  beforeEach(async () => void (lab = await prepared('1.35', true)));
-
-  it('every object that only a later release finds invalid is accepted with a warning, and all others are still refused', async () => {
-    let accepted = 0;
-    for (const [name, given] of [...CHANGED_ANSWERS['1.34'], ...CHANGED_ANSWERS['1.35']]) {
-      const request = { ...given, path: `${given.path}?dryRun=All&fieldValidation=Strict` };
-      const strict = await (await labOf('1.35')).ask(request);
-      const { status, header } = await lab.ask(request);
-      if ([409, 422].includes(strict.status) && (await (await labOf('1.33')).ask(request)).status < 300) {
-        expect([status, header('warning')], name).toEqual([201, expect.stringMatching(/Kubernetes 1.3[45] and later refuse this/)]);
-        accepted++;
-      } else if (strict.status !== 403) expect(status, name).toBe(strict.status);
-    }
-    expect(accepted).toBeGreaterThanOrEqual(8);
-  });
-
-  it('only the invalid feature is dropped', async () => {
-    const volumes = [{ name: 'data', image: { reference: 'nginx' } }];
-    const { json, header } = await lab.ask(pod({ volumes, resources: { requests: { cpu: '2' }, limits: { cpu: '1' } } }));
-    expect([json.spec.resources, json.status.qosClass]).toEqual([undefined, 'BestEffort']);
-    expect(json.spec.volumes[0]).toMatchObject(volumes[0]!);
-    expect(header('warning')).toContain('PodLevelResources were dropped');
-  });
-
-  it('an update is accepted too, unless it has another error', async () => {
-    const request = workload('statefulsets');
-    await lab.ask(request);
-    const template = { spec: { containers: [{ name: 'web', volumeMounts: [{ name: 'absent', mountPath: '/a' }] }] } };
-    expect((await lab.ask(patch(`${request.path}/web`, { spec: { template, replicas: -1 } }))).status).toBe(422);
-    const { json, header } = await lab.ask(patch(`${request.path}/web`, { spec: { template } }));
-    expect([json.metadata.generation, header('warning')]).toEqual([2, expect.stringContaining('volumeMounts[0].name: Not found')]);
-  });
-});
-
 it("treats a volume's image like a container's", async () => {
   const lab = await startLab({ config: { release: releaseNamed('1.35'), enabledAdmission: ['AlwaysPullImages'] } });
   await lab.ask(create('/api/v1/namespaces/default/serviceaccounts', 'default'));
@@ -131,12 +83,10 @@ it.each([
   expect([metadata.labels?.['topology.kubernetes.io/zone'], status.nominatedNodeName]).toEqual([zone, nominated]);
 });
 
-it('needs the verb create for exec from 1.35, unless the cluster names no version', async () => {
+it('needs the verb create for exec from 1.35', async () => {
   const request = { path: `${PODS}/absent/exec`, as: { name: 'reader', groups: [] } };
   expect((await (await labOf('1.34')).ask(request)).status).toBe(404);
   expect((await (await labOf('1.35')).ask(request)).status).toBe(403);
-  const { status, header } = await (await prepared('1.35', true)).ask(request);
-  expect([status, header('warning')]).toEqual([404, expect.stringContaining('removed with Kubernetes 1.35')]);
 });
 
 describe('during an upgrade', () => {
@@ -153,6 +103,24 @@ describe('during an upgrade', () => {
       expect([metadata.generation, podTemplateHash(spec.template)]).toEqual([1, podTemplateHash(stored.spec.template)]);
       expect(equalIgnoringHash(stored.spec.template, spec.template)).toBe(true);
     }
+  });
+
+  it('a StatefulSet that is no longer valid can still be read, scaled, given a status and deleted', async () => {
+    const older = await prepared('1.33');
+    const request = workload('statefulsets');
+    const path = `${request.path}/web`;
+    const template = { spec: { containers: [{ name: 'web', volumeMounts: [{ name: 'absent', mountPath: '/a' }] }] } };
+    await older.ask(request);
+    expect((await older.ask(patch(path, { spec: { template } }))).status).toBe(200);
+    const newer = await beside(older, '1.37');
+    const { spec } = (await newer.ask({ path })).json;
+    expect((await newer.ask(create(request.path, 'copy', { spec }))).json.message).toContain('volumeMounts[0].name: Not found');
+    for (const each of [
+      patch(`${path}/status`, { status: { replicas: 1 } }),
+      patch(path, { spec: { replicas: 0 } }),
+      { method: 'DELETE', path },
+    ])
+      expect((await newer.ask(each)).status).toBe(200);
   });
 
   it('an older API server keeps the gated fields that an object already has', async () => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { CURRENT, releaseNamed } from '#releases';
 import { localPathProvisioner as provisioner } from '../../../../src/control-plane/controllers/local-path-provisioner.ts';
 import { Bench, DROPPED, LOGGED, objectOf, reactionTo, run } from './control-loop-bench.ts';
 
@@ -64,13 +63,9 @@ describe('provisioning', () => {
     expect([bench.writes, bench.events]).toEqual([[], [`Warning ProvisioningFailed data: ${message}`]]);
   });
 
-  test.each([
-    ['standard', false, `The real rancher.io/local-path would leave it Pending: ${NOT_SHARED}.`],
-    ['local', true, `This fails on a real cluster: ${NOT_SHARED}.`],
-  ])('only warns of ReadWriteMany in the class %s (tolerating mistakes: %s)', async (name, toleratesMistakes, text) => {
-    const release = releaseNamed(CURRENT, toleratesMistakes ? ['unsupportedLocalClaims'] : []);
-    const bench = await run(provisioner, claimAndClass({ name, spec: shared }), { settings: { release } });
-    expect(bench.events[0]).toContain(text);
+  test('only warns of ReadWriteMany in the class standard', async () => {
+    const bench = await run(provisioner, claimAndClass({ name: 'standard', spec: shared }));
+    expect(bench.events[0]).toContain(`The real rancher.io/local-path would leave it Pending: ${NOT_SHARED}.`);
     expect(bench.writes).toEqual([`create ${VOLUME}`]);
   });
 

@@ -3,8 +3,8 @@ import { CURRENT, releaseNamed } from '#releases';
 import { parseEtcdFlags } from '../../../../src/control-plane/etcd/command-line.ts';
 import { configOf } from '../../../../src/control-plane/etcd/config.ts';
 
-function parse(line: string, version: string = CURRENT, keepsRemoved = false) {
-  const release = releaseNamed(version, keepsRemoved ? ['removedFeatures', 'repeatedEtcdFlags'] : []);
+function parse(line: string, version: string = CURRENT) {
+  const release = releaseNamed(version);
   return configOf(parseEtcdFlags(line.split(' '), release), release);
 }
 
@@ -91,13 +91,8 @@ describe('the configuration', () => {
     },
   );
 
-  it('has new gates in 3.7, and keeps an experimental flag only in a lenient cluster', () => {
+  it('has new gates in 3.7', () => {
     expect(() => parse('--feature-gates=FastLeaseKeepAlive=true', '1.36')).toThrow('unrecognized feature gate');
     expect(() => parse('--feature-gates=FastLeaseKeepAlive=true --memory-mlock', '1.37')).not.toThrow();
-    expect(parse('--experimental-memory-mlock', '1.37', true).warnings).toEqual([expect.stringContaining('removed with Kubernetes 1.37')]);
-  });
-
-  it('accepts a removed flag with a warning in a cluster that keeps removed features', () => {
-    expect(parse('--enable-v2', CURRENT, true).warnings).toEqual([expect.stringContaining('etcd --enable-v2 was removed')]);
   });
 });

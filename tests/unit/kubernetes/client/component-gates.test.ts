@@ -11,10 +11,10 @@ import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
 import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
 
 describe('flags and feature gates', () => {
-  function start(component: string, flag: string, minor: string, keepsRemoved = false): string[] {
-    const release = releaseNamed(minor, keepsRemoved ? ['removedFeatures', 'foreignFeatureGates'] : []);
+  function start(component: string, flag: string, minor: string): string[] {
+    const release = releaseNamed(minor);
     const warnings: string[] = [];
-    configuredRelease(component, release, parseComponentFlags(component, release, [flag], []), (text) => warnings.push(text));
+    configuredRelease(release, parseComponentFlags(component, release, [flag], []), (text) => warnings.push(text));
     return warnings;
   }
 
@@ -27,14 +27,14 @@ describe('flags and feature gates', () => {
     ['kubelet', '--containerd=/run/containerd/containerd.sock', '1.36', '1.37'],
     ['kubelet', '--feature-gates=SidecarContainers=true', '1.36', '1.37'],
     ['kube-controller-manager', '--concurrent-service-syncs=2', '1.36', '1.37'],
-  ])('%s takes %s in %s, and in %s only without a chosen version', (component, flag, before, since) => {
+  ])('%s takes %s in %s, and refuses it in %s', (component, flag, before, since) => {
     expect(start(component, flag, before)).toEqual([]);
     expect(() => start(component, flag, since)).toThrow(/^(unknown flag|unrecognized feature gate): /);
-    expect(start(component, flag, since, true)).toEqual([expect.stringContaining(`was removed with Kubernetes ${since}`)]);
   });
 
   it.each([
     ['kube-apiserver', '--coordinated-leadership-retry-period=2s', '1.33', '1.34'],
+    ['kube-apiserver', '--feature-gates=ContainerRestartRules=true', '1.33', '1.34'],
     ['kube-scheduler', '--min-compatibility-version=1.34', '1.34', '1.35'],
     ['kube-controller-manager', '--feature-gates=GangScheduling=false', '1.34', '1.35'],
     ['kube-controller-manager', '--concurrent-resourceclaim-syncs=5', '1.35', '1.36'],
@@ -47,12 +47,6 @@ describe('flags and feature gates', () => {
     expect(start(component, flag, since)).toEqual([]);
   });
 
-  it('1.33 still starts with a later gate, which a stored cluster may have in a manifest', () => {
-    expect(start('kube-apiserver', '--feature-gates=ContainerRestartRules=true', '1.33')).toEqual([
-      expect.stringContaining('has no feature gate'),
-    ]);
-  });
-
   it.each([
     ['1.35', 'EnvFiles=false', 'EnvFiles', false, 'BETA"} 0', false],
     ['1.34', 'kube:EnvFiles=1', 'EnvFiles', true, 'ALPHA"} 1', false],
@@ -63,7 +57,7 @@ describe('flags and feature gates', () => {
   ] as const)('in %s, %s leaves %s at %s', (minor, gates, gate, isOn, sample, warns) => {
     const flags = parseComponentFlags('kubelet', releaseNamed(minor), [`--feature-gates=${gates}`], []);
     const warnings: string[] = [];
-    const release = configuredRelease('kubelet', releaseNamed(minor), flags, (text) => warnings.push(text));
+    const release = configuredRelease(releaseNamed(minor), flags, (text) => warnings.push(text));
     expect([release.has(gate), warnings.length > 0]).toEqual([isOn, warns]);
     expect(featureMetric(release)).toContain(`{name="${gate}",stage="${sample}\n`);
   });
@@ -83,8 +77,8 @@ describe('flags and feature gates', () => {
     ['EnvFiles', 'missing bool value for EnvFiles'],
     ['EnvFiles=yes,', 'invalid value of EnvFiles=yes, err: strconv.ParseBool'],
     ['EnvFiles="true"', 'invalid value of EnvFiles="true"'],
-  ])('a stored cluster with the gate %s still starts', (gates, warning) => {
-    expect(start('kubelet', `--feature-gates=${gates}`, '1.35')).toEqual([expect.stringContaining(warning)]);
+  ])('refuses the malformed gate %s', (gates, error) => {
+    expect(() => start('kubelet', `--feature-gates=${gates}`, '1.35')).toThrow(error);
   });
 
   it.each([

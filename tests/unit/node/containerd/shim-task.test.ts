@@ -95,13 +95,6 @@ describe('the main process', () => {
     ['during container init: exec: "none"', { argv: ['none'] }],
   ])('fails to start with: %s', async (message, more) => expect((await taskOf(more)).task.start).toThrow(message));
 
-  it('starts despite a mistake, with a warning, in a cluster that tolerates them', async () => {
-    const { context, log } = await taskOf();
-    const process = { ...context.process, installation: { settings: { oldBehaviors: ['invalidContainerSetup'] } } };
-    createTask({ ...context, process }, taskRequest({ env: { A: '\0' } })).start();
-    expect(log()).toMatch(/^stderr F Warning: This fails on a real cluster: invalid environment variable/);
-  });
-
   it('takes the other processes with it when it exits', async () => {
     const { task, start, connect, simulation } = await taskOf();
     await start();

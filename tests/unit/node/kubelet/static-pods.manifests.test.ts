@@ -61,12 +61,6 @@ describe('the pod of a manifest', () => {
   it.each([
     ['1.33', releaseNamed('1.33'), true, []],
     ['the current release', releaseNamed(CURRENT), false, ['static pods may not reference secrets']],
-    [
-      'a release that keeps removed features',
-      releaseNamed(CURRENT, ['staticPodReferences']),
-      true,
-      [expect.stringMatching(/^warning: .*static pods that reference secrets/)],
-    ],
   ])('that references a Secret is handled as in %s', async (_, release, isAccepted, messages) => {
     const { context, logs } = await createNodeBench({ settings: { release } });
     const pod = podOf(manifest('web', { volumes: [{ name: 'a', secret: { secretName: 'a' } }] }));

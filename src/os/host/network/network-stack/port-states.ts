@@ -13,11 +13,15 @@ export function portState({ namespaces, traffic }: StackParts, { address, port, 
   const name = namespaces.list().find(({ addresses }) => addresses.includes(address))?.name;
   const space = name === undefined ? undefined : namespaces.find(name);
   if (!space) return undefined;
-  const listening = socketsOf(space, [])
-    .filter((socket) => socket.protocol === protocol.toLowerCase() && socket.local.address !== LOOPBACK)
-    .map(({ local }) => local.port);
+  const bound = socketsOf(space, []).flatMap((socket) => (socket.protocol === protocol.toLowerCase() ? socket.local : []));
+  const listening = bound.filter((local) => local.address !== LOOPBACK).map((local) => local.port);
+  const isLoopbackOnly = !listening.includes(port) && bound.some((local) => local.port === port);
   const ingress = traffic.policies()?.pods.get(address)?.ingress;
   const allowed = ingress?.allowed.filter((each) => coversPort(each, port, protocol)) ?? [];
   const isOpen = !ingress || allowed.some(({ block }) => !block);
-  return { listening, ...(!isOpen && { policies: { names: ingress.names, allows: allowed.length > 0 ? 'some' : 'none' } }) };
+  return {
+    listening,
+    ...(isLoopbackOnly && { isLoopbackOnly }),
+    ...(!isOpen && { policies: { names: ingress.names, allows: allowed.length > 0 ? 'some' : 'none' } }),
+  };
 }

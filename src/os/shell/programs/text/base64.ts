@@ -1,6 +1,6 @@
 /** base64 encodes and decodes. If the input is invalid, it still prints what it decoded up to that point. */
 import { binaryString, encodeBase64 } from '#stdlib';
-import { applet, tolerate, UsageError } from '../../applet.ts';
+import { applet, UsageError } from '../../applet.ts';
 import { readBytes } from '../../input.ts';
 import { checkOperands, countsOf } from './arguments.ts';
 import { openInput, writeBinary } from './inputs.ts';
@@ -26,7 +26,6 @@ export const base64 = applet(
     flags: 'di',
     values: 'w',
     long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' },
-    foreignFlags: 'D',
     abbreviations: true,
     busybox: { flags: 'di', values: 'w' },
   },
@@ -34,16 +33,10 @@ export const base64 = applet(
     const width = countsOf(process, options)('w', 'invalid wrap size') ?? 76;
     checkOperands(process, options, 0, 1);
     const bytes = await readBytes(openInput(process, options.operands[0] ?? '-'));
-    if (options.last('d', 'D')) {
+    if (options.has('d')) {
       const ignored = options.has('i') || process.isBusybox ? /[^A-Za-z\d+/=]/g : /\n/g;
       const given = binaryString(bytes).replace(ignored, '');
-      const compact = given.replace(/[\t-\r ]/g, '');
-      const skipsBlanks = compact !== given && decode(compact, true).isValid && (await tolerate(process, 'refuses blanks and CRLF'));
-      const keepsIncomplete =
-        !process.isBusybox ||
-        process.mayBeGnu === true ||
-        (given.length % 4 > 1 && (await tolerate(process, 'drops the end of unpadded input')));
-      const { binary, isValid } = decode(skipsBlanks ? compact : given, keepsIncomplete);
+      const { binary, isValid } = decode(given, !process.isBusybox || process.mayBeGnu === true);
       await writeBinary(process.stdout, binary);
       if (!isValid) throw new UsageError(process.isBusybox ? 'truncated input' : 'invalid input');
       return 0;

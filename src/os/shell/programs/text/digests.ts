@@ -107,7 +107,6 @@ function findConflict({ isBusybox }: Tool, options: GivenOptions): string | unde
 
 const SUM_OPTIONS = {
   flags: 'cbtwz',
-  foreignFlags: 's',
   longFlags: ['ignore-missing', 'quiet', 'strict', 'tag'],
   long: { check: 'c', status: 's', binary: 'b', text: 't', warn: 'w', zero: 'z' },
   busybox: { flags: 'cbtsw' },

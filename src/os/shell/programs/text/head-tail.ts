@@ -1,5 +1,5 @@
 /** head and tail: the beginning and the end of files, by lines or bytes; tail follows what is appended (-f), also by name (-F). */
-import { applet, tolerate, UsageError, type GivenOptions, type Input, type Tool } from '../../applet.ts';
+import { applet, UsageError, type GivenOptions, type Input, type Tool } from '../../applet.ts';
 import { readBytes } from '../../input.ts';
 import type { Argument } from '../../options.ts';
 import { resolvePath } from '../../paths.ts';
@@ -196,8 +196,7 @@ export const tail = applet(
     const oldCount = process.isBusybox || process.argv.length <= 2 ? /^\+\d+$/.exec(process.argv[0] ?? '')?.[0] : undefined;
     const names = orStdin(options.operands.slice(oldCount ? 1 : 0));
     const digit = process.isBusybox || names.length < 2 ? undefined : /^-(\d)/.exec(process.argv[0]!)?.[1];
-    if (digit && !(await tolerate(process, 'needs -n for several files')))
-      throw new UsageError(`option used in invalid context -- ${digit}`);
+    if (digit) throw new UsageError(`option used in invalid context -- ${digit}`);
     const amount = amountOf(process, options, /^[-+]/, oldCount);
     const [pid, intervalMs] = [countsOf(process, options)('pid', 'invalid PID'), readIntervalMs(process, options)];
     const heading = headings(process, options, names.length);

@@ -81,7 +81,7 @@ export const expand = applet({ flags: 'i', values: 't', long: { tabs: 't', initi
 
 const UNEXPAND = { flags: 'a', values: 't', long: { all: 'a', tabs: 't', 'first-only': 'f' } };
 
-export const unexpand = applet({ ...UNEXPAND, foreignFlags: 'f', busybox: { ...UNEXPAND, flags: 'af' } }, (process, options) =>
+export const unexpand = applet({ ...UNEXPAND, busybox: { ...UNEXPAND, flags: 'af' } }, (process, options) =>
   convertBlanks(process, options, (options.has('a') || options.has('t')) && !options.has('f'), (run, [start, ...columns], isStop) => {
     if (run === ' ' && start !== 0 && !process.isBusybox) return run;
     return '\t'.repeat(columns.filter(isStop).length) + run.slice(columns.findLastIndex(isStop) + 1);

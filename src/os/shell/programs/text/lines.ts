@@ -1,7 +1,7 @@
 /** tac, rev and paste rearrange lines, and tee copies them. */
 import { BrokenPipeError, type ByteWriter } from '#host';
 import { binaryString, hasRawBytes } from '#stdlib';
-import { applet, tolerate, UsageError, type Tool } from '../../applet.ts';
+import { applet, UsageError, type Tool } from '../../applet.ts';
 import { checkItemCount, memoryLimitedInput, ITEMS_MAX, readBytes } from '../../input.ts';
 import { failureText } from '../../messages.ts';
 import {
@@ -92,12 +92,11 @@ export const paste = applet(
       }
     }
     // BusyBox leaves out a column that has ended, together with the delimiter or newline after it.
-    let dropsColumns = process.isBusybox && !process.mayBeGnu;
+    const dropsColumns = process.isBusybox && !process.mayBeGnu;
     for (;;) {
       const row: (string | undefined)[] = [];
       for (const column of columns) row.push((await column?.next())?.value);
       if (row.every((cell) => cell === undefined)) return Number(columns.includes(undefined));
-      if (dropsColumns && row.includes(undefined)) dropsColumns = !(await tolerate(process, 'misaligns inputs of different lengths'));
       const kept = row.filter((cell, at) => !dropsColumns || cell !== undefined || at === row.length - 1);
       await print(kept, dropsColumns && row.at(-1) === undefined ? '' : end);
     }

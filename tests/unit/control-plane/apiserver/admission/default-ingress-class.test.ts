@@ -32,8 +32,3 @@ it.each([
 ])("doesn't change %s", async (_, write) => {
   expect((await runPlugin(defaultIngressClass, write, [ingressClass('a')])).object).toEqual(write.object);
 });
-
-it("returns the default class's warning", async () => {
-  const classes = [ingressClass('a', 2020, 'true', { 'tabernetes.dev/default-class-warning': 'Name a class.' })];
-  expect((await runPlugin(defaultIngressClass, { object }, classes)).warnings).toEqual(['Name a class.']);
-});

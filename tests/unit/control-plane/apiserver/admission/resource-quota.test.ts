@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { releaseNamed } from '#releases';
 import { resourceQuotaAdmission } from '../../../../../src/control-plane/apiserver/admission/resource-quota.ts';
 import { createQuotaRace } from '../../../../simulation/cluster/quota-race.ts';
 import type { Lab } from '../lab/server.ts';
@@ -7,10 +6,8 @@ import { at, create, labWith, podOf } from './fixtures.ts';
 import { labWithObjects, make, pod } from '../lab/objects.ts';
 import { runPlugin } from './bench.ts';
 
-it.each([false, true])('requires requests of init containers (tolerating mistakes: %s)', async (toleratesMistakes) => {
-  const lab = await labWithObjects([make('ResourceQuota', { name: 'other', namespace: 'other' })], {
-    config: { release: releaseNamed('1.35', toleratesMistakes ? ['initContainersOutsideQuota'] : []) },
-  });
+it('requires requests of init containers', async () => {
+  const lab = await labWithObjects([make('ResourceQuota', { name: 'other', namespace: 'other' })]);
   const path = '/api/v1/namespaces/default';
   const metadata = { name: 'default' };
   const quota = { metadata, spec: { hard: { cpu: '2' } }, status: { hard: { cpu: '2' }, used: { cpu: '0' } } };
@@ -22,8 +19,8 @@ it.each([false, true])('requires requests of init containers (tolerating mistake
     containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '1' } } }],
   };
   const answer = await lab.ask({ method: 'POST', path: `${path}/pods`, body: { metadata, spec } });
-  expect(answer.status).toBe(toleratesMistakes ? 201 : 403);
-  expect(toleratesMistakes ? answer.header('warning') : answer.text).toContain('must specify cpu for: setup');
+  expect(answer.status).toBe(403);
+  expect(answer.text).toContain('must specify cpu for: setup');
 });
 
 describe('a ResourceQuota', () => {

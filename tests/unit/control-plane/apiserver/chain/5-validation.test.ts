@@ -1,11 +1,10 @@
 import { expect, it, describe } from 'vitest';
-import { releaseNamed } from '#releases';
 import { make, labWithObjects } from '../lab/objects.ts';
+import { startLab } from '../lab/server.ts';
+import { create, patch } from '../release-cases.ts';
 
-it.each([false, true])('honors --allow-privileged=false (tolerating mistakes: %s)', async (toleratesMistakes) => {
-  const lab = await labWithObjects([], {
-    config: { allowPrivileged: false, release: releaseNamed('1.35', toleratesMistakes ? ['privilegedContainers'] : []) },
-  });
+it('honors --allow-privileged=false', async () => {
+  const lab = await labWithObjects([], { config: { allowPrivileged: false } });
   const path = '/api/v1/namespaces/default';
   const metadata = { name: 'default' };
   const plain = { name: 'c', image: 'nginx' };
@@ -16,11 +15,30 @@ it.each([false, true])('honors --allow-privileged=false (tolerating mistakes: %s
     await lab.ask({ method: 'POST', path: `${path}/pods`, body: { metadata, spec } }),
     await lab.ask({ method: 'PUT', path: `${path}/podtemplates/default`, body: { metadata, template: { spec } } }),
   ];
-  expect(answers.map(({ status }) => status)).toEqual(toleratesMistakes ? [201, 200] : [422, 422]);
+  expect(answers.map(({ status }) => status)).toEqual([422, 422]);
   for (const answer of answers)
-    expect(toleratesMistakes ? answer.header('warning') : answer.text).toContain(
-      'spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy',
-    );
+    expect(answer.text).toContain('spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy');
+});
+
+it('can read, update the status of, and delete a stored privileged pod that it would now refuse', async () => {
+  const allowing = await labWithObjects([], { config: { allowPrivileged: true } });
+  const pods = '/api/v1/namespaces/default/pods';
+  const spec = { containers: [{ name: 'c', image: 'nginx', securityContext: { privileged: true } }] };
+  await allowing.ask(create('/api/v1/namespaces/default/serviceaccounts', 'default'));
+  await allowing.ask({ method: 'POST', path: pods, body: { metadata: { name: 'web', finalizers: ['example.com/keep'] }, spec } });
+  const lab = await startLab({ etcd: allowing.etcd, clock: allowing.clock, seed: 'later', config: { allowPrivileged: false } });
+  const path = `${pods}/web`;
+  const statuses = [];
+  for (const request of [
+    { path },
+    patch(`${path}/status`, { status: { message: 'seen' } }),
+    patch(path, { metadata: { labels: { a: 'b' } } }),
+    { method: 'DELETE', path },
+    patch(path, { metadata: { finalizers: null } }),
+    { path },
+  ])
+    statuses.push((await lab.ask(request)).status);
+  expect(statuses).toEqual([200, 200, 422, 200, 200, 404]);
 });
 
 describe.each([

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { releaseNamed, CURRENT } from '#releases';
 import { podSecurity } from '../../../../../src/control-plane/apiserver/admission/pod-security.ts';
 import { make, pod } from '../lab/objects.ts';
 import { runPlugin } from '../admission/bench.ts';
@@ -44,17 +43,9 @@ it.each([
   );
 });
 
-it('accepts a probe host with a warning in a cluster without a version, but nothing else', async () => {
-  const probing = { containers: [{ name: 'app', livenessProbe: { httpGet: { host: 'db' } } }] };
-  const run = (spec: object, keepsRemoved: boolean) =>
-    runPlugin(podSecurity, { object: pod(spec) }, [namespace({ enforce: 'baseline' })], {
-      config: { release: releaseNamed(CURRENT, keepsRemoved ? ['probeHosts'] : []) },
-    });
-  expect((await run(probing, true)).warnings).toEqual([
-    expect.stringContaining('Support for a probe or lifecycle host under PodSecurity "baseline:latest" was removed'),
-  ]);
-  expect((await run({ hostPID: true }, true)).refusal).toBe(`violates ${problem}`);
-  expect((await run(probing, false)).refusal).toContain('probe or lifecycle host');
+it('refuses a probe host', async () => {
+  const object = pod({ containers: [{ name: 'app', livenessProbe: { httpGet: { host: 'db' } } }] });
+  expect((await runPlugin(podSecurity, { object }, [namespace({ enforce: 'baseline' })])).refusal).toContain('probe or lifecycle host');
 });
 
 describe('a change to a namespace', () => {

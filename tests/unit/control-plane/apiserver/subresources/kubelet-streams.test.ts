@@ -120,13 +120,12 @@ it.each([
 });
 
 it.each([
-  ['1.34', false, 101, 0],
-  ['1.35', false, 403, 0],
-  ['1.35', true, 101, 1],
-])('handles exec with only the verb get in %s (keeping removed features: %s)', async (version, keepsRemoved, status, warningCount) => {
-  const lab = await labWithKubelet(response(101), { release: releaseNamed(version, keepsRemoved ? ['execWithoutCreate'] : []) });
+  ['1.34', 101],
+  ['1.35', 403],
+])('answers exec with only the verb get in %s with %s', async (version, status) => {
+  const lab = await labWithKubelet(response(101), { release: releaseNamed(version) });
   const answer = await lab.answer({ path: `${pods}/web/exec`, headers: upgradeTo(v5), as: student });
-  expect([answer.status, answer.headers.filter(([name]) => name === 'warning').length]).toEqual([status, warningCount]);
+  expect(answer.status).toBe(status);
 });
 
 it('cancels both streams if one breaks', async () => {

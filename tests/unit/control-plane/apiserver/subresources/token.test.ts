@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { releaseNamed, CURRENT } from '#releases';
 import { userOfToken } from '../../../../../src/control-plane/apiserver/chain/1-authentication.ts';
 import { admin } from '../lab/server.ts';
 import { make, pod, labWithObjects } from '../lab/objects.ts';
@@ -85,9 +84,4 @@ it.each([
   [{}, { as: { name: 'system:node:a', groups: ['system:nodes'] } }, 403, 'node requested token not bound to a pod'],
 ])('refuses %j with %j', async (spec, options, code, message) => {
   expect((await request(spec, options)).json).toMatchObject({ code, message: expect.stringContaining(message) });
-});
-
-it("only warns about another account's UID in a cluster without a version", async () => {
-  const answer = await request({}, { metadata: { uid: 'old' }, config: { release: releaseNamed(CURRENT, ['wrongTokenUid']) } });
-  expect([answer.status, answer.header('warning')]).toEqual([201, expect.stringContaining('the UID in the token request (old)')]);
 });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '#api';
-import { CURRENT, releaseNamed } from '#releases';
 import type { Handle } from '../../../../../src/control-plane/scheduler/framework.ts';
 import { volumeRestrictions } from '../../../../../src/control-plane/scheduler/plugins/volume-restrictions.ts';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
@@ -9,19 +8,12 @@ import { info, pod, storeOf } from '../world.ts';
 const using = (name: string, namespace = 'default') =>
   pod({ volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }] }, { name, namespace });
 
-function schedule(mode: string, other: Pod, toleratesMistakes = false) {
-  const limitations: string[] = [];
+function schedule(mode: string, other: Pod) {
   const claims = storeOf({ metadata: { name: 'c', namespace: 'default' }, spec: { accessModes: [mode] } });
-  const handle = {
-    release: releaseNamed(CURRENT, toleratesMistakes ? ['sharedSinglePodClaims'] : []),
-    storage: { claims },
-    reportLimitation: (_pod: Pod, message: string) => limitations.push(message),
-  };
+  const handle = { storage: { claims } };
   const [plugin, state, node] = [volumeRestrictions(handle as unknown as Handle), new Map(), info(nodeOf('a'))];
   plugin.preFilter!(state, using('new'), [node, info(nodeOf('b'), other)]);
-  const status = plugin.filter!(state, using('new'), node);
-  if (!status) plugin.postBind!(state, using('new'), 'a');
-  return { code: status?.code, limitations };
+  return plugin.filter!(state, using('new'), node)?.code;
 }
 
 it.each([
@@ -31,12 +23,5 @@ it.each([
   ['ReadWriteOncePod', 'default/new', undefined],
 ])('a %s claim whose name the pod %s uses gives %s', (mode, key, code) => {
   const [namespace, name] = key.split('/');
-  expect(schedule(mode, using(name!, namespace))).toEqual({ code, limitations: [] });
-});
-
-it('only warns in a cluster that tolerates mistakes', () => {
-  expect(schedule('ReadWriteOncePod', using('old'), true)).toEqual({
-    code: undefined,
-    limitations: [expect.stringContaining('ReadWriteOncePod claim "default/c"')],
-  });
+  expect(schedule(mode, using(name!, namespace))).toBe(code);
 });

@@ -1,7 +1,6 @@
 /** What the comparison of builtins with the real shells can't check. */
 import { describe, expect, it, vi } from 'vitest';
 import { createShellSession } from '#shell';
-import { installationOf } from '../../../../../src/tools/provisioning/provisioning.ts';
 import { allBuiltins } from '../../../../../src/os/shell/builtins/index.ts';
 import { messageFor } from '../../../../../src/os/shell/dialect.ts';
 import { copyShellState } from '../../../../../src/os/shell/saved-state.ts';
@@ -56,14 +55,9 @@ describe('builtins', () => {
     ['busybox', 'v=ab; echo ${v/#a/b}', 'bb\n'],
     ['busybox', '[ -v HOME ] && echo a', 'a\n'],
     ['bash', 'printf "--- %s" a', '--- a'],
-  ] as const)('of %s run `%s` only where mistakes are tolerated', async (shell, line, stdout) => {
+  ] as const)('of %s lack what `%s` needs', async (shell, line, stdout) => {
     const bench = await createWorkbench();
     expect((await bench.alone(line, shell)).stdout).not.toBe(stdout);
-    Object.assign(bench.machine.facts.installation, installationOf({ oldBehaviors: ['foreignShellFeatures'] }));
-    expect(await bench.alone(line, shell)).toMatchObject({
-      stdout,
-      stderr: expect.stringMatching(/^Warning: This fails on a real cluster: .*\n$/),
-    });
   });
 
   it("accept both bash's and ash's forms in a stand-in image, without a warning", async () => {

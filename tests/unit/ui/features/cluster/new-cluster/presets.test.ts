@@ -1,20 +1,19 @@
 import { expect, test } from 'vitest';
 import { CURRENT } from '#releases';
-import { completeSpec, FIRST_CLUSTER, oldBehaviorsOf, planMachines, whySpecInvalid, withCurrentVersion } from '#spec';
+import { completeSpec, FIRST_CLUSTER, planMachines, whySpecInvalid, withCurrentVersion } from '#spec';
 import { changesFor, PRESETS } from '../../../../../../src/ui/features/cluster/new-cluster/presets.ts';
 import { newClusterSpec, readParameters, specAddress } from '../../../../../../src/ui/state/parameters.ts';
 
 const FIRST = completeSpec(withCurrentVersion(FIRST_CLUSTER));
 const MACHINES = { course: 0, oneNode: 3, stacked: 8, external: 11, blank: 8 };
 
-test.each(PRESETS)('$id is the same cluster after any other preset, and has no old behaviors', ({ id, shape }) => {
+test.each(PRESETS)('$id is the same cluster after any other preset', ({ id, shape }) => {
   const others = PRESETS.map((other) => completeSpec(changesFor(other.shape, FIRST), FIRST));
   for (const present of [FIRST, { ...FIRST, seed: 7 }, ...others]) {
     const spec = completeSpec(changesFor(shape, present), present);
     expect(whySpecInvalid(spec)).toEqual([]);
     expect(spec).toMatchObject({ kubernetesVersion: CURRENT, seed: 1 });
     expect(planMachines(spec)).toHaveLength(MACHINES[id]);
-    expect(oldBehaviorsOf({ spec, refusesMistakes: true })).toEqual([]);
   }
 });
 

@@ -1,4 +1,0 @@
-/** No cluster gets a row of the compatibility table. */
-import type { OldBehavior } from '#releases';
-
-export const oldBehaviorsOf = (..._cluster: readonly unknown[]): OldBehavior[] => [];
