@@ -62,7 +62,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   systemd: ['shell', 'host', 'host/contracts', 'host/lifecycle'],
   kubeadm: ['shell', ...clientModules, 'contracts', 'rules'],
   crictl: ['shell', 'host', 'contracts'],
-  'node-tools': ['program-index', 'systemd', 'shell', 'client', 'host', 'contracts', 'containerd/oci'],
+  'node-tools': ['program-index', 'systemd', 'shell', 'host', 'contracts', 'containerd/oci'],
   kubectl: ['shell', ...clientModules, 'rules', 'pod-networks/manifests'],
   docker: ['shell', 'host', 'contracts', 'images', 'containerd', 'containerd/oci'],
   minikube: ['apimachinery', 'shell', 'host', 'contracts'],

@@ -20,7 +20,7 @@ export function tableOf<T extends KubeObject>(
   includeObject: 'None' | 'Metadata' | 'Object' = 'Metadata',
   release = releaseNamed(),
 ): Table {
-  const columns = availableIn({ ...release, keeps: () => false }, kind.columns);
+  const columns = availableIn(release, kind.columns);
   const columnDefinitions: TableColumnDefinition[] = columns.map(({ name, type, format, description, priority }) => ({
     name,
     type,

@@ -14,8 +14,7 @@ export function subcommandsOf(commands: readonly KubeadmCommand[], { name }: Kub
 export const inheritedFlags = (commands: readonly KubeadmCommand[], { name }: KubeadmCommand): string =>
   commands.flatMap((group) => (group.sharedFlags && name.startsWith(`${group.name} `) ? [group.sharedFlags] : [])).join(' ');
 
-export function helpText(kubeadm: Release, all: readonly KubeadmCommand[], command: KubeadmCommand): string {
-  const release = { ...kubeadm, keeps: () => false };
+export function helpText(release: Release, all: readonly KubeadmCommand[], command: KubeadmCommand): string {
   const commands = availableIn(release, all);
   const { about, details, variable, ineffective, usage = '' } = command;
   const listed = (names: string): FlagHelp[] =>

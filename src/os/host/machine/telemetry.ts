@@ -86,7 +86,7 @@ export interface Telemetry {
    * Registers a handler for state that is too large to report continuously. It lasts until the process exits, and must have no side
    * effects. With the topic `files`, it lists the configuration that the process is running with, as `FileAsRead`.
    */
-  onInspect(answer: (question: unknown) => unknown, topic?: 'files' | 'cgroup-driver'): void;
+  onInspect(answer: (question: unknown) => unknown, topic?: 'files' | 'cgroup-driver' | 'refused-manifests'): void;
   /**
    * Registers a function that reads the component's load counters, and returns a new object each time. The machine samples it every few
    * seconds for the page's Load scene. `isKept` is true if the sample is stored in the history, and false for a read on demand.

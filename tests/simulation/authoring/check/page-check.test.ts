@@ -15,7 +15,7 @@ it('fails only with --strict for a stuck pod, an invalid manifest, and a failure
     '3.md': sh('kubectl run web --image=ngnix'),
     '4.md': fence('yaml', configMap('b'), 'dta: {}'),
     '5.md': fence('sh', 'export ENGINE=docker') + fence('sh', '$ENGINE run -d nginx', 'curl -s localhost:8080'),
-    '6.md': fails('kubectl get nodes'),
+    '6.md': fails('htpasswd -bc auth ann pw'),
   });
   expect(verdicts).toMatchInlineSnapshot(`
     [
@@ -51,8 +51,7 @@ it("never fails for a result that isn't confirmed, or for a step that the lab do
         sh('kubectl apply -f k8s/'),
       '09.md': sh('kind create cluster --name a', 'kubectl create cm a') + `## On macOS\n${sh('sudo mv kubectl /usr/local/bin')}`,
       '10.md': sh('k3d cluster create -p 8081:30080@server:0', 'kubectl create service nodeport b --tcp=80 --node-port=30080'),
-      '11.md': fails('htpasswd -bc auth ann pw') + fails('docker images'),
-      '12.md': fails('kubectl run typo --image=nginx:nope'),
+      '11.md': fails('kubectl run typo --image=nginx:nope'),
     },
     '--strict',
   );
@@ -68,11 +67,10 @@ it("never fails for a result that isn't confirmed, or for a step that the lab do
       "08.md: not confirmed: line 26: skipped, because it is named two.yaml, but line 34 applies only what is in k8s/",
       "09.md: not confirmed: line 4: skipped, because it manages a cluster, and the lab has its own (line 11: skipped, because it is for macOS or Windows)",
       "10.md: not confirmed: line 4: skipped, because it manages a cluster, and the lab has its own",
-      "11.md: not confirmed: line 4: this block is marked "fails", but it succeeds (line 9: this block is marked "fails", but it succeeds)",
-      "12.md: all commands ran",
+      "11.md: all commands ran",
     ]
   `);
-  expect(output).toContain('Results: 2 ran, 10 not confirmed, 0 stopped');
+  expect(output).toContain('Results: 2 ran, 9 not confirmed, 0 stopped');
   expect(exitCode).toBe(0);
 });
 

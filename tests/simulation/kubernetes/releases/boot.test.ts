@@ -12,6 +12,9 @@ it.each([
   await sh('kubectl create deployment web --image=nginx && kubectl rollout status deployment web');
   expect(await sh('kubectl exec deployment/web -- curl -s localhost')).toContain('nginx');
   expect(await sh('kubectl version')).toContain(`Server Version: v${kubernetesVersion}.`);
+  expect(await sh('kubectl run k --attach --restart=Never --image=bitnami/kubectl -- version')).toContain(
+    `Client Version: v${kubernetesVersion}.`,
+  );
   expect(await prints('kubectl get pods -n kube-system -o yaml', 'flexvolume-dir')).toBe(isOlder);
   expect(await prints('kubectl logs -n kube-system etcd-control-plane', '--snapshot-count is deprecated')).toBe(isOlder);
   expect(await prints('ssh worker-1 kubeadm upgrade node', 'Writing kubelet environment file')).toBe(isOlder);
