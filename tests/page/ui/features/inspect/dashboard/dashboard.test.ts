@@ -486,6 +486,16 @@ describe('the dashboard', () => {
     await expect.poll(() => agents.evaluate((seen) => [...seen].sort())).toEqual(['curl', 'dashboard', 'kubectl']);
   });
 
+  test('"Why?" quotes a well-known error from the log of a failed container, also after a restart', async () => {
+    await open('#dashboard/pods/default/bashism');
+    await kubectl("run bashism --image=nginx --command -- sh -c 'set -o errtrace'");
+    const explanation = /its log says sh: 1: set: Illegal option -o errtrace.*run it with bash/;
+    await textOf('Why?').toMatch(explanation);
+    await expectField('pod bashism', '.status.containerStatuses[0].restartCount').toMatch(/^[2-9]/);
+    await textOf('Why?').toMatch(explanation);
+    await kubectl('delete pod bashism');
+  });
+
   test('shows the log of another container, of the run before, and of the last minute', async () => {
     const container = (name: string, script: string) => ({
       name,
