@@ -6,7 +6,7 @@ import { LabError } from '#facts';
 import { requireSizeWithinLimit, type FileFormat } from './storage/saved-cluster.ts';
 
 /** The file format's version. Increase it for any change that older builds can't read, including changes to disk contents. */
-const FORMAT = 4;
+const FORMAT = 5;
 const FIRST_LINE = /^tabernetes cluster (\d{1,6})\n/;
 const FIRST_LINE_BYTES_MAX = 32;
 /** The most lines to read. A valid file has far fewer: a header, and one line per machine. */
@@ -58,7 +58,8 @@ export const labFile: FileFormat = {
     // Don't use `instanceof Blob`, which fails for a file from another frame.
     const first = typeof file?.text === 'function' && FIRST_LINE.exec(await file.slice(0, FIRST_LINE_BYTES_MAX).text());
     if (!first) throw new LabError({ what: 'file-foreign' });
-    if (![1, 2, 3, FORMAT].includes(Number(first[1]))) throw new LabError({ what: 'file-version', found: Number(first[1]), known: FORMAT });
+    const found = Number(first[1]);
+    if (found < 1 || found > FORMAT) throw new LabError({ what: 'file-version', found, known: FORMAT });
     return unpack(file.slice(first[0].length)).catch((cause: unknown) => {
       throw cause instanceof LabError ? cause : new LabError({ what: 'file-damaged' }, { cause });
     });

@@ -42,7 +42,7 @@ export type {
 export type { LabFact } from '#facts';
 export { UPLOAD_LIMITS, type FileData, type FileEntry, type FilesError, type LabFiles, type UploadEntry } from './api/files.ts';
 export { memoryStore, type LabStore, type StoredLab } from './storage/lab-store.ts';
-export { requireKnownFormat, STORED_FORMAT } from './storage/stored-format.ts';
+export { migrateState, requireKnownFormat, STORED_FORMAT } from './storage/stored-format.ts';
 export type {
   ComponentInfo,
   Lab,

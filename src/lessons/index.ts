@@ -35,6 +35,7 @@ export type { Device, ValueStore } from './engine/attempts/device.ts';
 export { PARKED_MAX } from './engine/exam/task-clusters.ts';
 export { resultsText } from './engine/course/results.ts';
 export { tryExpression } from './engine/course/try-expression.ts';
+export { ATTEMPTS_VERSION } from './engine/attempts/attempt-migrations.ts';
 export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type ExamKind, type ExamRecord } from './engine/exam/exam-record.ts';
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { searchableCourse, type Searchable } from './content/searchable.ts';

@@ -53,12 +53,13 @@ export {
 } from './ip.ts';
 export { loadRegexps } from './load-regexps.ts';
 export { memoize } from './memoize.ts';
+export { formatOf, migrate, type Migration } from './migrations.ts';
 export { PatternError, type PatternMistake } from './pattern-error.ts';
 export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './patterns.ts';
 export { int64Of, type Int64 } from './int64.ts';
 export { decodeMarked, encodeMarked, type TextFormat } from './marked-text.ts';
 export { NESTING_MAX } from './nesting.ts';
-export { isObject, withoutNulls } from './objects.ts';
+export { isObject, without, withoutNulls } from './objects.ts';
 export { decodePercent, encodePercent, hasStrayPercent } from './percent.ts';
 export { baseName, compilePathPattern, directoryName, matchesPathOrParent } from './paths.ts';
 export { quoteGo, quoteShell } from './quote.ts';

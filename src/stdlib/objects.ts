@@ -12,3 +12,7 @@ export function withoutNulls<Value>(value: Value): Value {
   const fields = Object.entries(value).filter(([, inner]) => isPresent(inner));
   return Object.fromEntries(fields.map(([name, inner]) => [name, withoutNulls(inner)])) as Value;
 }
+
+/** Returns a copy of an object without a field that its type no longer has, or that is optional. */
+export const without = <T extends object>(object: T, field: string): T =>
+  Object.fromEntries(Object.entries(object).filter(([name]) => name !== field)) as T;

@@ -6,6 +6,8 @@
 import { resultsText } from '#lessons';
 import type { LabEvents } from '#lab';
 import { expect, onTestFinished, test } from 'vitest';
+import { migrateAttemptState } from '../../src/lessons/engine/attempts/attempt-migrations.ts';
+import type { CommandLog } from '../../src/lessons/engine/command-log.ts';
 import { typeCommand } from './mistakes.ts';
 import { visit } from './visit.ts';
 
@@ -180,11 +182,10 @@ test('cleaning up is no mistake, and a second try that meets the first one gets 
 
 test('it continues from the state that earlier releases stored, and speaks while a budget blocks a drain', async () => {
   const { lab, device, settle, session, typed, after } = await open(2);
-  const { namespace: _namespace, path, ...mark } = session().coach.mark();
-  session().coach.restore(
-    { ...mark, path: { ...path, deletable: undefined }, ran: new Set(['kubectl get configmap settings']) },
-    path.step,
-  );
+  const mark = session().coach.mark();
+  const old = { ...mark, path: { ...mark.path, deletable: undefined }, ran: new Set(['kubectl get configmap settings']) };
+  const { log } = migrateAttemptState<{ coach: object; log?: CommandLog }>({ coach: old });
+  session().coach.restore(old, mark.path.step, log!.coach);
   await settle(lab.lessons.guess('a'));
   device.nowMs = 30_000;
   expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { line: 'kubectl scale deployment hello --replicas=2' } });

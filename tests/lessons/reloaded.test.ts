@@ -217,7 +217,9 @@ describe('in a step with four commands', () => {
     for (const position of [0, 1, 2]) await learner.run(position);
     const { settle, course } = learner.tab.visit;
     await settle(course().save());
-    delete (learner.tab.device.storage!.values.get('body/lesson/tour-components') as { state: { log?: unknown } }).state.log;
+    const { state } = learner.tab.device.storage!.values.get('body/lesson/tour-components') as { state: { log?: unknown; coach: object } };
+    delete state.log;
+    state.coach = { ...state.coach, ran: new Set() };
     await learner.reload();
     await learner.tab.reload();
     learner.show(1);

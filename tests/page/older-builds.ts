@@ -14,8 +14,6 @@ import { UNVERSIONED_SMALL, storedValues, until, within } from './lab-page.ts';
 import { storeAsFormat, storedDatabases } from './stored-databases.ts';
 
 const RELEASES = [...EARLIER_COMMITS.keys()];
-/** These have today's formats, so they may open and change what this build stored. */
-const SAME_FORMATS = RELEASES.slice(RELEASES.indexOf('0.5.0'));
 /** Earlier releases store no attempts. */
 const WITH_ATTEMPTS = RELEASES.slice(RELEASES.indexOf('0.3.0'));
 const TASK = '?task=deployment-with-probe';
@@ -49,8 +47,8 @@ async function sh(page: Page, line: string): Promise<string> {
 
 async function expectWork(page: Page): Promise<void> {
   await visit(page, THIS_BUILD);
-  const found = await sh(page, 'cat note.txt; kubectl get configmap work -o name; ssh control-plane printenv KUBECONFIG');
-  assert.equal(found, 'homework\nconfigmap/work\n/etc/kubernetes/admin.conf\n');
+  const found = await sh(page, 'cat note.txt; kubectl get configmap work -o name; ssh control-plane kubectl get configmap work -o name');
+  assert.equal(found, 'homework\nconfigmap/work\nconfigmap/work\n');
 }
 
 async function expectUntouched(page: Page, release: string, hasNewerAttempts = false): Promise<void> {
@@ -80,13 +78,12 @@ async function checkRelease(page: Page, release: string): Promise<void> {
   await visit(page, siteOf(release));
   await sh(page, 'echo homework > note.txt; kubectl create configmap work; sleep 6');
   await expectWork(page);
-  if (WITH_ATTEMPTS.includes(release)) await checkAttempt(page, release);
-  const isOlder = !SAME_FORMATS.includes(release);
-  const hasNewerAttempts = isOlder && WITH_ATTEMPTS.includes(release);
-  if (isOlder) await expectUntouched(page, release, hasNewerAttempts);
+  const hasAttempts = WITH_ATTEMPTS.includes(release);
+  if (hasAttempts) await checkAttempt(page, release);
+  await expectUntouched(page, release, hasAttempts);
   await expectWork(page);
   await storeAsFormat(page, STORED_FORMAT + 1);
-  await expectUntouched(page, release, hasNewerAttempts);
+  await expectUntouched(page, release, hasAttempts);
 }
 
 const named = RELEASES.filter((release) => process.argv.includes(release));

@@ -311,7 +311,7 @@ describe('the architecture test', () => {
 
   test('a damaged record does not keep a new exam from starting, and resetting the progress deletes all exams', async () => {
     const device = createDevice();
-    device.texts.set('running', '{"format":4}');
+    device.texts.set('running', '{"format":5}');
     const { course, exam } = openTab(device);
     await exam.start('architecture', QUESTIONS);
     expect(exam.problem).toBe('');

@@ -3,8 +3,8 @@ import type { management } from '#contracts';
 import { type Machine, type Process, type Program, resumeNfsMounts } from '#host';
 import {
   certificateControl,
-  completeBaseSystem,
-  completeKernelParameters,
+  linkVarRun,
+  migrateDisk,
   provideMachineFiles,
   provision,
   writeHostsAndBackends,
@@ -143,9 +143,9 @@ const inspectKernel = ({ kernel, portState }: Machine, ports: unknown): unknown 
 export async function bootMachine(kind: MachineKind, machine: Machine, boot: management.BootMessage): Promise<MachineControl> {
   const { isResumed } = machine.origin;
   const cluster = await provision(machine, boot, kind.tools ?? TOOL_NAMES);
-  if (isResumed) completeKernelParameters(machine.files, machine.facts);
-  else provideMachineFiles(machine.files, boot.role, machine.facts);
-  completeBaseSystem(machine.files);
+  if (!isResumed) provideMachineFiles(machine.files, boot.role, machine.facts);
+  migrateDisk(machine.files, machine.facts);
+  linkVarRun(machine.files);
   const init = await startInit(machine);
   machine.setHeld(isResumed);
   resumeNfsMounts(init.kernel!);

@@ -4,6 +4,7 @@ import { pointerAt } from '#etcd/store-pointers';
 import type { Distribution } from '#host';
 import type { Provisioning } from '#provisioning';
 import { isKillercoda } from '#releases';
+import { migrateMemory } from './memory-migrations.ts';
 
 const WEBSITE_CONTENT = 'https://raw.githubusercontent.com/kubernetes/website/main/content';
 
@@ -15,6 +16,7 @@ export const KUBERNETES_LINUX: Distribution = {
   },
   caches: /\/\.kube\/cache(?:\/|$)/,
   findOldStore: pointerAt,
+  migrateMemory,
   interfaceName: 'eth0',
   bridgeName: 'cni0',
   // These are the domains of Services and of the lab's chart repository.

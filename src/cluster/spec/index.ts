@@ -26,7 +26,6 @@ export {
   withCourseVersion,
   withCurrentVersion,
   withExplicitVersion,
-  withStoredVersion,
   type UrlSpec,
 } from './versions.ts';
 export { shapeKey } from './shape-key.ts';

@@ -12,8 +12,7 @@ import { profileDefaults } from './profiles.ts';
 type Spec = Partial<ClusterSpec>;
 
 /** Sets the current Kubernetes release on a spec that has no version. */
-export const withCurrentVersion = (spec: Spec): Spec =>
-  spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT };
+export const withCurrentVersion = (spec: Spec): Spec => (spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT });
 
 /** Sets the course's Kubernetes version, or else the current release, on a spec that has no version. */
 export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: Spec }): Spec =>
@@ -22,12 +21,6 @@ export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: S
 /** Overrides a lesson's or task's version with the one that the URL names, if there is one. */
 export const withExplicitVersion = (spec: Spec, kubernetesVersion: string | undefined): Spec =>
   kubernetesVersion === undefined ? spec : { ...spec, kubernetesVersion, keepsRemoved: false };
-
-/** Migrates a spec that was stored before specs had a version. */
-export const withStoredVersion = (stored: ClusterSpec): ClusterSpec => ({
-  ...stored,
-  kubernetesVersion: stored.kubernetesVersion ?? UNVERSIONED,
-});
 
 /** Whether a stored lesson or task attempt may resume under the Kubernetes version in the URL. It always may if the URL names none. */
 export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | undefined): boolean =>

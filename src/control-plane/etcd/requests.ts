@@ -2,7 +2,6 @@
 import type { etcd } from '#contracts';
 import type { Attributes } from '#host';
 import type { AuthChange, AuthInfo } from './auth/auth-requests.ts';
-import { raftIdOf } from './membership.ts';
 
 /**
  * A request as stored in a log entry. The proposing member uses the unique `id` to find the waiting client. `caller` only matters while
@@ -89,15 +88,8 @@ export function traceOf(data: string): string | undefined {
   return data.startsWith(TRACED) ? (JSON.parse(data.slice(TRACED.length, data.indexOf(',"id":'))) as string) : undefined;
 }
 
-/**
- * Encodes a membership change for the log. This version of the lab only reads `context`, but earlier versions need the other fields to open
- * the same log.
- */
-export function encodeChange(context: ChangeContext): string {
-  const { kind, member } = context;
-  const type = kind === 'remove' || kind === 'update' ? kind : member.isLearner ? 'learner' : 'voter';
-  return JSON.stringify({ transition: 'auto', changes: [{ type, id: raftIdOf(member.id) }], context: JSON.stringify(context) });
-}
+/** Encodes a membership change for the log. */
+export const encodeChange = (context: ChangeContext): string => JSON.stringify({ context: JSON.stringify(context) });
 
 export function decodeChange(data: string): ChangeContext {
   return JSON.parse((JSON.parse(data) as { context: string }).context) as ChangeContext;

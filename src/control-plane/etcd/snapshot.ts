@@ -34,9 +34,7 @@ export function chunksOf(text: string, size: number = CHUNK_CHARACTERS): string[
 
 /** Durably replaces the previous snapshot. It awaits `pause` between chunks so that other tasks can run. */
 export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, pause: () => Promise<void>): Promise<void> {
-  const { index, term, data } = snapshot;
-  // Add the empty fields of a joint configuration, because earlier releases of the lab expect them when they open this snapshot.
-  const conf = { ...snapshot.conf, outgoing: [], learnersNext: [], autoLeave: false };
+  const { index, term, conf, data } = snapshot;
   const chunks = chunksOf(data);
   let hash = hashText('');
   for (const [at, chunk] of chunks.entries()) {

@@ -1,6 +1,5 @@
 /** Stores a lab's state, such as its machine list, in IndexedDB. */
 import type { LabStore, StoredLab } from '#lab';
-import { withStoredVersion } from '#spec';
 
 async function peekState(cluster: string): Promise<StoredLab | undefined> {
   const { DATA_CENTRE, peekRecord } = await import('#host/browser');
@@ -51,6 +50,8 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
  * denied.
  */
 export async function storedSpec(cluster: string): Promise<StoredLab['spec'] | undefined> {
-  const spec = (await peekState(cluster))?.spec;
-  return spec && withStoredVersion(spec);
+  const stored = await peekState(cluster);
+  if (!stored) return undefined;
+  const { migrateState } = await import('#lab');
+  return migrateState(stored).spec;
 }

@@ -2,16 +2,7 @@
 import type { management } from '#contracts';
 import { MINORS } from '#releases';
 import { checkBase64, isObject } from '#stdlib';
-import {
-  isKillercoda,
-  workstationName,
-  isMachineName,
-  MAX_MACHINES,
-  whySpecInvalid,
-  withStoredVersion,
-  withSupportedValues,
-  type ClusterSpec,
-} from '#spec';
+import { isKillercoda, workstationName, isMachineName, MAX_MACHINES, whySpecInvalid, withSupportedValues, type ClusterSpec } from '#spec';
 import { LabError } from '#facts';
 import { isDiskLatency } from './disk-latency.ts';
 import type { SavedState } from './lab-store.ts';
@@ -79,7 +70,7 @@ const specFields = having({
 });
 
 const STATE: Readonly<Record<keyof SavedState, Check>> = {
-  spec: (value) => specFields(value) && whySpecInvalid(withSupportedValues(withStoredVersion(value as ClusterSpec))).length === 0,
+  spec: (value) => specFields(value) && whySpecInvalid(withSupportedValues(value as ClusterSpec)).length === 0,
   createdWallMs: upTo(WALL_MS_MAX),
   lastWallMs: upTo(WALL_MS_MAX),
   machines: mapOf(
@@ -150,8 +141,12 @@ export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster 
   const found = isObject(given.spec) && given.spec.kubernetesVersion;
   if (typeof found === 'string' && !oneOf(...MINORS)(found))
     throw new LabError({ what: 'file-release', found: found.slice(0, 20), known: MINORS });
-  for (const [name, check] of Object.entries(STATE)) requireValid(check(given[name]), name);
-  const state = migrateState(Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState);
+  // The migrations read these two.
+  requireValid(isObject(given.spec), 'spec');
+  requireValid(Array.isArray(given.plan), 'plan');
+  const migrated: Record<string, unknown> = migrateState(given as SavedState);
+  for (const [name, check] of Object.entries(STATE)) requireValid(check(migrated[name]), name);
+  const state = Object.fromEntries(Object.keys(STATE).map((name) => [name, migrated[name]])) as SavedState;
   const { plan, links } = state;
   const names = new Set(plan.map(({ name }) => name));
   const addresses = new Set(plan.map(({ address }) => address));

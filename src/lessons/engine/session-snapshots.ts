@@ -22,8 +22,8 @@ export interface SessionMark {
   readonly refused: readonly number[];
   readonly observed: ObserverMark;
   readonly coach: CoachMark;
-  /** It's missing in state saved by earlier releases. `LessonSession` completes it in the mark of a step's start. */
-  log?: CommandLog;
+  /** `LessonSession` completes it in the mark of a step's start. */
+  log: CommandLog;
   /** The step whose button the learner has clicked last. */
   readonly clickedStep?: number | undefined;
   /** The state of the final "Your turn" exercise, or undefined until it has opened. */

@@ -5,6 +5,7 @@
 import type { DrillAction, DrillTrial } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { errorMessage, ignoreFailure } from '#stdlib';
+import { migrateAttemptState } from './attempts/attempt-migrations.ts';
 import { Coach } from './coach/coach.ts';
 import { runsIn, withRun, type CommandLog, type CommandRun, type LoggedRun } from './command-log.ts';
 import { type Check, type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
@@ -315,7 +316,7 @@ export class LessonSession {
 
   /** Makes a restore of this snapshot, which is from an earlier visit, also bring back the session's state from then. */
   adoptMark(snapshotId: string, stored: StoredMark): void {
-    this.#snapshots.adopt(snapshotId, markFrom(stored));
+    this.#snapshots.adopt(snapshotId, markFrom(migrateAttemptState(stored)));
   }
 
   /** Waits for the moment between two steps to pass. It doesn't wait for the lesson's own actions, which can take long. */
@@ -407,8 +408,8 @@ export class LessonSession {
     this.#addHelp(mark);
     this.life.goBack(mark, this.lesson.steps.length);
     this.#run = new StepRun(mark.yourTurn ? this.lesson.yourTurn : this.#step, this.#options.lab, mark.run);
-    [this.#runs, this.#clickedStep, this.#startMark] = [runsIn(this.lesson, mark.log?.runs ?? []), mark.clickedStep, undefined];
-    this.coach.restore(mark.coach, mark.passed.length, mark.log?.coach);
+    [this.#runs, this.#clickedStep, this.#startMark] = [runsIn(this.lesson, mark.log.runs), mark.clickedStep, undefined];
+    this.coach.restore(mark.coach, mark.passed.length, mark.log.coach);
     this.#observer.beginRestore(mark.observed, wallMs);
     this.#waits.abandon();
     this.#options.onChange();

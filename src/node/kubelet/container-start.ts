@@ -48,8 +48,8 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
   const { cri, recorder, process } = context;
   const omitsName = context.settings.release.has('containerEventsWithoutName');
   const images = createImages(context);
-  /** When each running postStart hook began, by container ID. Up to format 7, the value was `true`. */
-  const inHook = process.checkpoint.map<number | true>('post-start');
+  /** When each running postStart hook began, by container ID. */
+  const inHook = process.checkpoint.map<number>('post-start');
   const failed = (subject: EventSubject, reason: string, message: string): WaitingReason => {
     recorder.event(subject, 'Warning', 'Failed', `Error: ${message}`);
     return { reason, message };
@@ -70,8 +70,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
   const runPostStart = async (request: HookRequest, containerId: string): Promise<WaitingReason | undefined> => {
     const { pod, container, lifecycle, facts } = request;
     if (!container.lifecycle?.postStart) return undefined;
-    const saved = inHook.get(containerId);
-    const hook = { name: 'postStart', sinceMs: typeof saved === 'number' ? saved : process.clock.monotonicMs() } as const;
+    const hook = { name: 'postStart', sinceMs: inHook.get(containerId) ?? process.clock.monotonicMs() } as const;
     inHook.set(containerId, hook.sinceMs);
     const running = runHook(context, hook, pod, container, containerId, facts.podIps[0] ?? '', POST_START_TIMEOUT_SECONDS);
     const outcome = await running.finally(() => inHook.delete(containerId));

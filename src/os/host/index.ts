@@ -40,6 +40,7 @@ export { HTTP_REASONS } from './network/http-reasons.ts';
 export { tunnelBytes } from './network/byte-tunnel.ts';
 export * from './machine/kernel.ts';
 export type { Distribution } from './machine/distribution.ts';
+export type { SavedNetwork } from './network/network-stack.ts';
 export type { LoopbackFallback } from './network/loopback-fallback.ts';
 export * from './network/multiplex.ts';
 export * from './network/network.ts';

@@ -3,7 +3,7 @@
  * settings.
  */
 import type { management } from '#contracts';
-import { FileError, KERNEL_PARAMETERS, readIfFile, systemUuidOf, type Files, type MachineFacts } from '#host';
+import { FileError, KERNEL_PARAMETERS, systemUuidOf, type Files, type MachineFacts } from '#host';
 import { writeFiles, type GeneratedFile } from '#kubeadm';
 import {
   containerdConfiguration,
@@ -71,7 +71,7 @@ function memoryText(bytes: number): string {
 }
 
 /** The contents of /proc and /sys before modules are loaded and the sysctl files are applied. */
-const kernelFiles = ({ hostname, cpus, memoryBytes }: MachineFacts): Readonly<Record<string, string>> => ({
+export const kernelFiles = ({ hostname, cpus, memoryBytes }: MachineFacts): Readonly<Record<string, string>> => ({
   '/proc/cpuinfo': cpuText(cpus),
   '/proc/meminfo': memoryText(memoryBytes),
   '/proc/swaps': swapsText([]),
@@ -155,7 +155,7 @@ const onNodes: Readonly<Record<string, string>> = {
 const generated = (texts: Readonly<Record<string, string>>): GeneratedFile[] =>
   Object.entries(texts).map(([path, content]) => ({ path, content, mode: 0o644 }));
 
-const writeMissing = (files: Files, texts: Readonly<Record<string, string>>): void =>
+export const writeMissing = (files: Files, texts: Readonly<Record<string, string>>): void =>
   writeFiles(
     files,
     generated(texts).filter(({ path }) => !files.stat(path, { follow: false })),
@@ -192,34 +192,15 @@ export function provideToolFiles(files: Files, role: management.BootMessage['rol
   }
 }
 
-/** Adds the standard accounts to a file without `daemon`, as earlier lab versions wrote it. It skips names and IDs that are taken. */
-function addStandardAccounts(files: Files, path: string, standard: string): void {
-  const text = readIfFile(files, path);
-  if (!text?.endsWith('\n') || /^daemon:/m.test(text)) return;
-  const known = text.split('\n').map((line) => line.split(':'));
-  const missing = standard.split(/(?<=\n)/).filter((line) => {
-    const [name, , id] = line.split(':');
-    return !known.some((fields) => fields[0] === name || fields[2] === id);
-  });
-  if (missing.length > 0) files.append(path, missing.join(''));
-}
-
-/** Provides Debian's standard accounts and the link /var/run. It also runs on a resume, because earlier lab versions had neither. */
-export function completeBaseSystem(files: Files): void {
+/** Links /var/run to /run. It also runs on a resume. */
+export function linkVarRun(files: Files): void {
   try {
-    addStandardAccounts(files, '/etc/passwd', DEBIAN_USERS);
-    addStandardAccounts(files, '/etc/group', DEBIAN_GROUPS);
     for (const directory of ['/run', '/var']) files.makeDirectory(directory, { recursive: true });
     if (!files.stat('/var/run', { follow: false })) files.symlink('/run', '/var/run');
   } catch (error) {
-    // Ignore a file error, such as a full disk. The machine can start without these, and tries again at its next start.
+    // Ignore a file error, such as a full disk. The machine can start without the link, and tries again at its next start.
     if (!(error instanceof FileError)) throw error;
   }
-}
-
-/** Adds any missing /proc/sys files, which a machine saved by an earlier lab version may lack. */
-export function completeKernelParameters(files: Files, facts: MachineFacts): void {
-  writeMissing(files, Object.fromEntries(Object.entries(kernelFiles(facts)).filter(([path]) => path.startsWith('/proc/sys/'))));
 }
 
 /** Sets up /proc, kernel modules, sysctls and swap, as a boot does before services start. It keeps an administrator's changes to files. */

@@ -23,14 +23,12 @@ function lazyStore(open: () => Promise<ValueStore>): ValueStore {
 
 export const valuesIn = (database: string): ValueStore => lazyStore(async () => (await host()).valueStore(database));
 
-/** The IndexedDB version of the lesson attempts' database. Raising it locks out earlier builds, including their open tabs. */
-const ATTEMPTS_VERSION = 3;
-
 /** Opens the store of lesson and task attempts. Its calls reject if a newer build has upgraded the database. */
 export const attemptsIn = (database: string): ValueStore =>
   lazyStore(async () => {
     const { peekVersion, valueStore } = await host();
     const { requireKnownFormat } = await import('#lab');
+    const { ATTEMPTS_VERSION } = await import('#lessons');
     const version = await peekVersion(database);
     try {
       requireKnownFormat(version, ATTEMPTS_VERSION);

@@ -6,6 +6,7 @@
 import { decodeSnapshot, encodeSnapshot, homeFilesIn, type ClusterSnapshot, type HomeFile } from '#lab';
 import { errorMessage } from '#stdlib';
 import { isRecord, problemOf } from '../progress/records.ts';
+import { migrateAttemptState } from './attempt-migrations.ts';
 import type { Device } from './device.ts';
 import { dropLateLog } from './late-log.ts';
 
@@ -108,7 +109,7 @@ export class AttemptStore {
     const body = await this.device.values.read(`body/${key}`);
     if (!isRecord(body) || !isHead(body.head)) return undefined;
     const snapshot = snapshotIn(body);
-    return snapshot && { head: body.head, snapshot, state: body.state, picture: body.picture };
+    return snapshot && { head: body.head, snapshot, state: migrateAttemptState(body.state), picture: body.picture };
   }
 
   /**

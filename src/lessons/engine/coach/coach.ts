@@ -36,22 +36,7 @@ import { TypedLines } from './typed-lines.ts';
 /** The coach's state, which is saved and restored with a snapshot. Its fields are part of the stored format. */
 export interface CoachMark extends HealthMark {
   readonly path: PathMark;
-  /** The commands that have run in the open step. This and `namespace` count only if the state has no command log. */
-  readonly ran: ReadonlySet<string>;
-  /** The namespace of the learner's kubectl context. It's missing in state saved by earlier releases. */
-  readonly namespace?: string;
 }
-
-/** Returns the log for state that an earlier release has saved. That lacks the commands of passed steps, and maybe the open step's last. */
-const logIn = ({ path: { step }, ran, namespace = 'default' }: CoachMark): CoachLog => ({
-  lines: [],
-  ran: [[step, [...ran]]],
-  firstStep: step + 1,
-  namespace,
-  restart: undefined,
-  conduct: NO_CONDUCT,
-  held: undefined,
-});
 
 export class Coach {
   advice: Advice | undefined;
@@ -190,8 +175,7 @@ export class Coach {
 
   mark(): CoachMark {
     const beganOffPath = this.#health.mark.beganOffPath || this.#path.departures().length > 0;
-    const path = this.#path.mark;
-    return { ...this.#health.mark, beganOffPath, path, ran: new Set(this.#typed.ranIn(path.step)), namespace: this.#typed.namespace };
+    return { ...this.#health.mark, beganOffPath, path: this.#path.mark };
   }
 
   log(): CoachLog {
@@ -199,7 +183,7 @@ export class Coach {
   }
 
   /** Goes back to a saved state, in which the step with this `index` was open. */
-  restore(mark: CoachMark, index: number, log = logIn(mark)): void {
+  restore(mark: CoachMark, index: number, log: CoachLog): void {
     const { path, isDisturbed, beganOffPath, improvised } = mark;
     // Only a page that has just opened the lesson can't have said yet which step it shows.
     if (this.#index < 0 && log.held && log.held.step < index) this.#held = log.held;

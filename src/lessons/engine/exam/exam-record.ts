@@ -1,4 +1,5 @@
 /** The stored record of a running or finished exam, and its scoring. */
+import { without } from '#stdlib';
 import { isRecord } from '../progress/records.ts';
 import type { Grade } from '../practice/grade.ts';
 
@@ -101,3 +102,9 @@ export function isExamRecord(value: unknown): value is ExamRecord {
   const { kind, startedMs, endedMs = 0, at, items } = value;
   return Object.keys(EXAM_MINUTES).includes(kind as string) && [startedMs, endedMs, at].every(isAmount) && (at as number) in items;
 }
+
+/** Drops the field with which a stored exam's tasks asked for a lenient cluster. */
+export const withoutLeniency = (exam: ExamRecord): ExamRecord => ({
+  ...exam,
+  items: exam.items.map((item) => without(item, 'keepsRemoved')),
+});

@@ -1,37 +1,40 @@
 /**
- * Stores the running exam and its tasks' clusters, and migrates earlier formats. In format 2, tasks had no Kubernetes version. Format 1
- * also had one record for the whole site instead of one per folder and student, and a separate database for its clusters.
+ * Stores the running exam and its tasks' clusters, and migrates earlier formats. Format 1 had one record for the whole site instead of one
+ * per folder and student, and a separate database for its clusters.
  */
 import { homeFilesIn } from '#lab';
 import { UNVERSIONED } from '#releases';
-import { ignoreFailure } from '#stdlib';
+import { formatOf, ignoreFailure, migrate, type Migration } from '#stdlib';
 import { isExamKey, snapshotIn, type AttemptStore } from '../attempts/attempt-store.ts';
 import type { Device } from '../attempts/device.ts';
 import type { StoredTask } from '../practice/open-task.ts';
 import type { Baseline } from '../practice/task-session.ts';
 import { isRecord } from '../progress/records.ts';
-import { isExamRecord, type ExamItem, type ExamRecord } from './exam-record.ts';
+import { isExamRecord, withoutLeniency, type ExamRecord } from './exam-record.ts';
 
-const FORMAT = 3;
+/** Gives each task without a Kubernetes version the one that it was drawn for. Questions have none. */
+const addVersions = (exam: ExamRecord): ExamRecord =>
+  exam.kind === 'architecture'
+    ? exam
+    : { ...exam, items: exam.items.map((task) => ({ ...task, kubernetesVersion: task.kubernetesVersion ?? UNVERSIONED })) };
+
+const MIGRATIONS: readonly Migration<ExamRecord>[] = [
+  { format: 3, convert: addVersions },
+  { format: 4, convert: withoutLeniency },
+];
+const FORMAT = formatOf(MIGRATIONS);
 
 const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs}/${at}`;
 
 /** The attempt key of the exam's task with the index `at`. */
 export const taskKeyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
-/**
- * Adds the Kubernetes version to a task from an old record that lacks it. `keepsRemoved` makes the cluster as lenient about removed
- * features as it is outside an exam.
- */
-const migrateTask = (task: ExamItem): ExamItem =>
-  task.kubernetesVersion === undefined ? { ...task, kubernetesVersion: UNVERSIONED, keepsRemoved: task.keepsRemoved ?? true } : task;
-
 function parseExam(text: string | null): ExamRecord | undefined {
   const stored: unknown = JSON.parse(text ?? `{"format":${FORMAT}}`);
-  if (!isRecord(stored) || ![1, 2, FORMAT].includes(stored.format as number) || (stored.exam !== undefined && !isExamRecord(stored.exam)))
+  const { format, exam } = isRecord(stored) ? stored : {};
+  if (typeof format !== 'number' || format < 1 || format > FORMAT || (exam !== undefined && !isExamRecord(exam)))
     throw new Error(`the saved exam doesn't have format ${FORMAT}`);
-  const { exam } = stored;
-  return !exam || exam.kind === 'architecture' ? exam : { ...exam, items: exam.items.map(migrateTask) };
+  return exam && migrate(MIGRATIONS, exam);
 }
 
 export class ExamStore {

@@ -2,8 +2,8 @@
  * Holds all of a learner's progress. Each change reads, merges and writes in one synchronous step, so a reload can't interrupt it. If two
  * tabs write at once, the overwritten tab is notified and merges its records in again.
  */
-import { fnv1a } from '#stdlib';
-import { isExamRecord, type ExamRecord } from '../exam/exam-record.ts';
+import { fnv1a, formatOf, migrate, type Migration } from '#stdlib';
+import { isExamRecord, withoutLeniency, type ExamRecord } from '../exam/exam-record.ts';
 import { CARDS } from './cards.ts';
 import { IDENTITIES } from './identities.ts';
 import { LESSONS } from './lessons.ts';
@@ -11,9 +11,6 @@ import { QUIZZES, SITTINGS } from './quizzes.ts';
 import { isRecord, problemOf, type RecordKind, type TextStore } from './records.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { FAULTS, HELP, TASKS } from './tasks.ts';
-
-/** The version of the stored format. Format 1 had no `resets`, and kept the exams in a list. */
-const FORMAT = 2;
 
 const EXAMS: RecordKind<ExamRecord> = {
   key: 'tabernetes-exams',
@@ -74,6 +71,19 @@ function merged(name: Name, records: Records, entries: Entries): Records {
 
 export const examEntries = (exams: readonly ExamRecord[]): [string, ExamRecord][] => exams.map((exam) => [`${exam.startedMs}`, exam]);
 
+/** Each step gets the valid records of the kind that its context names. */
+const MIGRATIONS: readonly Migration<object, Name>[] = [
+  // Format 1 kept the exams in a list.
+  { format: 2, convert: (records) => (Array.isArray(records) ? Object.fromEntries(examEntries(records)) : records) },
+  // The number stays, because an older build can read the result.
+  {
+    format: 2,
+    convert: (records, name) =>
+      name === 'exams' ? Object.fromEntries(examEntries((Object.values(records) as ExamRecord[]).map(withoutLeniency))) : records,
+  },
+];
+const FORMAT = formatOf(MIGRATIONS);
+
 function parse(name: Name, text: string | null): Stored {
   if (text === null) return { text, resets: 0, records: EMPTY[name] };
   const parsed: unknown = JSON.parse(text);
@@ -87,7 +97,7 @@ function parse(name: Name, text: string | null): Stored {
     isOld: format === 1,
     resets,
     oldAtReset: Array.isArray(oldAtReset) ? oldAtReset : undefined,
-    records: merged(name, EMPTY[name], Array.isArray(records) ? examEntries(records) : Object.entries(records)),
+    records: merged(name, EMPTY[name], Object.entries(migrate(MIGRATIONS, records, name))),
   };
 }
 

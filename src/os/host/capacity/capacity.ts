@@ -43,8 +43,6 @@ export function defaultGroup(unit: string | undefined, isSystem: boolean): Group
 
 /** The usage that's saved in a snapshot. It has only counters, because resumed programs declare their usage again. */
 export interface SavedUsage {
-  /** Always empty. It's written only because earlier releases need the field to read a snapshot. */
-  readonly groups: readonly unknown[];
   readonly userSeconds: number;
   readonly idleSeconds: number;
   readonly loadAverages?: readonly number[];
@@ -163,7 +161,7 @@ export class Capacity implements KernelUsage, AccountHost, OomHost {
       if (ofGroup.cpuMs > 0) times.set(leaf.parent!.settings.name, ofGroup);
     }
     const { userSeconds, idleSeconds, loadAverages, oomKills } = this.read();
-    return { groups: [], userSeconds, idleSeconds, loadAverages, stalls: this.#stalls.save(nowMs), oomKills, times: [...times] };
+    return { userSeconds, idleSeconds, loadAverages, stalls: this.#stalls.save(nowMs), oomKills, times: [...times] };
   }
 
   noteBurst(ms: number): void {

@@ -8,6 +8,8 @@ export interface Distribution {
   /** Matches the caches that even read-only commands write. A write there doesn't count as a change by the user. */
   readonly caches?: RegExp;
   readonly findOldStore?: OldStoreFinder;
+  /** Converts the saved memory of a machine that is about to resume, in place. */
+  readonly migrateMemory?: (entries: Map<string, string>, uptimeMs: number) => void;
   /** The name of the machine's network interface. A pod's is always eth0. */
   readonly interfaceName: string;
   /** The addresses that the interface reaches directly, if they go beyond its own /24. */

@@ -102,7 +102,8 @@ export interface Machine {
 /** Creates a machine and powers it on. */
 export function createMachine(options: MachineOptions, platform: MachinePlatform): Machine {
   const { resume, bootReason } = options;
-  const memory = new Map(options.resume?.entries);
+  const memory = new Map(resume?.entries);
+  if (resume) options.distribution?.migrateMemory?.(memory, resume.uptimeMs);
   const { parts, facts, clock, pendingOperations, writeBack, card, tracker } = createParts(options, platform, memory, {
     sections: () => snapshots.sections(),
   });

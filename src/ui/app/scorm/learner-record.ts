@@ -1,6 +1,7 @@
 /** The learner's record that a SCORM learning platform stores, and the score that is computed from it. */
 import type { LessonProgress, TaskResult } from '#lessons';
 import type { StepCounts } from '#course';
+import { migrate, type Migration } from '#stdlib';
 
 /** A score from 0 to 100, and progress from 0 to 1. */
 export interface ScoreAndProgress {
@@ -87,15 +88,17 @@ export function withChanges(record: LearnerRecord, before: LearnerRecord, after:
   );
 }
 
-/**
- * Adapts a stored record to this package, which may grade more lessons than the package that wrote it. If the record has no highest score
- * (`reached`), that score is computed from the lessons listed in `best`.
- */
-export function resumed(record: LearnerRecord, counted: StepCounts): LearnerRecord {
+/** Computes a missing highest score from the lessons that are listed in `best`. */
+function addHighestScore(record: LearnerRecord, counted: StepCounts): LearnerRecord {
   const earlier = Object.entries(counted).filter(([id]) => id in record.best);
-  const reached = record.reached ?? (earlier.length > 0 ? scoreAndProgressOf(record, Object.fromEntries(earlier)) : undefined);
-  return withBest({ ...record, ...(reached && { reached }) }, counted);
+  return record.reached || earlier.length === 0 ? record : { ...record, reached: scoreAndProgressOf(record, Object.fromEntries(earlier)) };
 }
+
+const MIGRATIONS: readonly Migration<LearnerRecord, StepCounts>[] = [{ format: 2, convert: addHighestScore }];
+
+/** Migrates a stored record, and adapts it to this package, which may grade more lessons than the package that wrote it. */
+export const resumed = (record: LearnerRecord, counted: StepCounts): LearnerRecord =>
+  withBest(migrate(MIGRATIONS, record, counted), counted);
 
 /**
  * Computes score and progress, with all steps weighted equally. Predictions and quizzes aren't graded, and a skipped step adds progress but

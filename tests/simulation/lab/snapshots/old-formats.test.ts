@@ -1,5 +1,6 @@
 /** A cluster that was running when an earlier format stored it resumes whole, and then survives a power cut. */
-// @covers src/os/host/network/network-stack/saved-network.ts
+// @covers src/cluster/machines/memory-migrations.ts
+// @covers src/tools/provisioning/disk-migrations.ts
 // @covers src/os/host/snapshot
 // @covers src/os/systemd
 import { expect, it } from 'vitest';
@@ -48,6 +49,7 @@ it.each(KINDS)('resumes a %s of format 6', async (kind) => {
   expect(await sh('ssh worker-1 systemctl is-active kubelet containerd')).toBe('active\nactive\n');
   expect(await settle(lab.machines.inspect('worker-1', 'units'))).toEqual([]);
   expect(await sh('ssh load-balancer systemctl show -P NRestarts load-balancer ssh')).toBe('0\n0\n');
+  expect(await sh('ssh worker-1 "cat /proc/sys/net/ipv4/ip_nonlocal_bind; id -u daemon"')).toBe('0\n1\n');
   expect(await sh('kubectl get node worker-1')).toMatch(/ Ready .* v1\.35\./);
   await sh('kubectl create configmap later');
   expect(await sh('ssh control-plane crictl ps -a | grep -c etcd')).toBe('1\n');

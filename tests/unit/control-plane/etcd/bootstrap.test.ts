@@ -31,9 +31,11 @@ describe.each(Object.entries(releases))('the logs and snapshots of %s', (release
     }
   });
 
-  it('hold a membership change as it is written today', () => {
+  it("hold a membership change that means the same when it's written again", () => {
     const entry = members[2]!.batches.flatMap(({ entries }) => entries).findLast((text) => /^\d+:c:/.test(text))!;
     const data = entry.slice(entry.indexOf('{'));
-    expect(encodeChange(decodeChange(data))).toBe(data);
+    const change = decodeChange(data);
+    expect(change).toMatchObject({ kind: 'add', member: { isLearner: true } });
+    expect(decodeChange(encodeChange(change))).toEqual(change);
   });
 });

@@ -1,6 +1,6 @@
 /** The text of a request in etcd's log. */
 import { expect, it } from 'vitest';
-import { decodeRequest, encodeChange, encodeRequest, traceOf, type LogRequest } from '../../../../src/control-plane/etcd/requests.ts';
+import { decodeRequest, encodeRequest, traceOf, type LogRequest } from '../../../../src/control-plane/etcd/requests.ts';
 
 const OBJECT = '{"kind":"Pod",\n"note":"ü \\" \u0000"}\n';
 const put = (value: string) => ({ put: { key: 'a\nb', value, lease: '7' } });
@@ -24,14 +24,4 @@ it("doesn't escape the object that an API server writes, and leaves the request 
   const request = txn(put(OBJECT));
   expect(encodeRequest(request).endsWith(`\n${OBJECT}`)).toBe(true);
   expect(request).toEqual(txn(put(OBJECT)));
-});
-
-it.each([
-  ['add', false, 'voter'],
-  ['add', true, 'learner'],
-  ['remove', false, 'remove'],
-  ['update', true, 'update'],
-] as const)('encodes the change %s with isLearner=%s as the type %s, which earlier builds read', (kind, isLearner, type) => {
-  const member = { id: 'a', name: '', peerUrls: [], clientUrls: [], isLearner };
-  expect(JSON.parse(encodeChange({ id: '', kind, member }))).toMatchObject({ changes: [{ type, id: 10 }] });
 });

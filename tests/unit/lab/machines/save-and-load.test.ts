@@ -62,7 +62,7 @@ test('a bad file is refused with a sentence', async () => {
   const refused: [Blob, string][] = [
     [new Blob([]), "isn't a saved cluster"],
     [null as unknown as Blob, "isn't a saved cluster"],
-    [new Blob(['tabernetes cluster 5\n']), 'It uses format 5, and this lab reads format 4'],
+    [new Blob(['tabernetes cluster 6\n']), 'It uses format 6, and this lab reads format 5'],
     [await edited(`"${CURRENT}"`, '"1.99"'), 'needs Kubernetes 1.99, and this lab has 1.33, 1.34'],
     [file.slice(0, 100), 'incomplete'],
     [file.slice(0, -1), 'incomplete'],

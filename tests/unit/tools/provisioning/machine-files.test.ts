@@ -1,6 +1,7 @@
 /** The system files that a machine gets when it boots. */
 import { expect, it } from 'vitest';
-import { completeBaseSystem, provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
+import { migrateDisk } from '../../../../src/tools/provisioning/disk-migrations.ts';
+import { linkVarRun, provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
 import { rootShell } from '../../cluster/shells/root-shell-bench.ts';
 
 it.each([
@@ -41,11 +42,12 @@ it("completes an earlier version's accounts once, keeps the administrator's, and
   const { files } = machine;
   const before = 'root:x:0:\nsudo:x:27:ops\nnogroup:x:65534:\nusers:x:1000:\nteam:x:50:\n';
   files.write('/etc/group', before);
-  completeBaseSystem(files);
+  migrateDisk(files, machine.facts);
+  linkVarRun(files);
   expect(files.readText('/etc/group').startsWith(`${before}daemon:x:1:\n`)).toBe(true);
   expect(await run("grep -E '^(sudo|users|staff|adm):' /etc/group; readlink /var/run; groupdel adm")).toBe(
     'sudo:x:27:ops\nusers:x:1000:\nadm:x:4:\n/run\n',
   );
-  completeBaseSystem(files);
+  migrateDisk(files, machine.facts);
   expect(files.readText('/etc/group')).not.toContain('adm:');
 });

@@ -8,8 +8,7 @@ import type { Namespaces } from './namespaces.ts';
 
 /** The links in a snapshot. `detached` lists the pods whose bridge was deleted. */
 export interface SavedPodLinks {
-  /** Older snapshots have the FORWARD chain's policy here. */
-  readonly forwarding: Forwarding & { readonly policy?: 'ACCEPT' | 'DROP' };
+  readonly forwarding: Forwarding;
   readonly bridge: Bridge | undefined;
   readonly detached: readonly Address[];
 }

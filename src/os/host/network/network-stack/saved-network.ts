@@ -14,9 +14,8 @@ export interface SavedNetwork {
   readonly routes: readonly Route[];
   /** The whole table, if it was edited. */
   readonly routeTable?: readonly Route[] | undefined;
-  /** Older snapshots have no addresses and no filter table. */
-  readonly addresses?: readonly ExtraAddress[];
-  readonly filter?: FilterTable;
+  readonly addresses: readonly ExtraAddress[];
+  readonly filter: FilterTable;
   readonly rules: readonly (readonly [owner: string, rules: readonly ServiceRule[]])[];
   readonly policies: readonly (readonly [address: string, policies: PodPolicies])[] | undefined;
   readonly podLinks: SavedPodLinks;
@@ -56,12 +55,10 @@ export function restoreNetwork(
   saved: SavedNetwork,
 ): void {
   for (const [name, address] of saved.namespaces) namespaces.create(name, address);
-  for (const address of saved.addresses ?? []) routing.addresses.add(address);
+  for (const address of saved.addresses) routing.addresses.add(address);
   if (saved.routeTable) routing.setTable(saved.routeTable);
   else routing.setManaged(saved.routes);
-  const { policy = 'ACCEPT' } = saved.podLinks.forwarding;
-  const chains = filter.table().chains.map((chain) => (chain.name === 'FORWARD' ? { ...chain, policy } : chain));
-  filter.set(copyOf(saved.filter ?? { chains, rules: [] }));
+  filter.set(copyOf(saved.filter));
   for (const [owner, ofOwner] of saved.rules) rules.set(owner, ofOwner);
   traffic.set(saved.policies && { pods: new Map(saved.policies) });
   podLinks.restore(saved.podLinks);
