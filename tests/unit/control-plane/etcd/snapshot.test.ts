@@ -9,7 +9,7 @@ it('saves a snapshot with a pause after each chunk, and notices a changed or mis
   const snapshot = { index: 5, term: 2, conf: { voters: [1], learners: [] }, data: 'x'.repeat(256 * 1024 + 1) };
   const sizes: number[] = [];
   await saveSnapshot(snapshots, snapshot, true, async () => void sizes.push(records.size));
-  expect([sizes, snapshotIn(records)]).toMatchObject([[1, 2], { isReceived: true, snapshot: { ...snapshot, conf: { autoLeave: false } } }]);
+  expect([sizes, snapshotIn(records)]).toMatchObject([[1, 2], { isReceived: true, snapshot }]);
   records.set('chunk/5/1', 'y');
   expect(() => snapshotIn(records)).toThrow('snap: crc mismatch');
   records.delete('chunk/5/1');
