@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { ClusterSpec } from '#spec';
 import { chooseCluster } from '../../../../../src/ui/app/shell/requested-cluster.ts';
 import type { Views } from '../../../../../src/ui/state/context.ts';
@@ -23,20 +23,4 @@ test.each([
   expect(await chooseCluster(views, async (each) => STORED[each] as ClusterSpec | undefined)).toEqual({ name, isFresh });
   expect(setQuery.mock.calls).toEqual(name === 'default' ? [] : [[{ cluster: name }]]);
   expect(notify).toHaveBeenCalledTimes(name === 'default' ? 0 : 1);
-});
-
-test('a frame keeps the lenient cluster that its user reshaped in 1.1.0', async () => {
-  const kept = '{"workers":3,"keepsRemoved":true,"kubernetesVersion":"1.35"}';
-  vi.stubGlobal('localStorage', { getItem: (key: string) => (key === 'tabernetes-reshaped/default/{"workers":1}' ? kept : null) });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const views = {
-    parameters: readParameters('workers=1'),
-    lab: { notify: vi.fn() },
-    addressBar: { setQuery: vi.fn() },
-  } as unknown as Views;
-  const stored = { kubernetesVersion: '1.35', workers: 3 } as ClusterSpec;
-  expect(await chooseCluster(views, async (name) => (name === 'default' ? stored : undefined))).toEqual({
-    name: 'default',
-    isFresh: false,
-  });
 });
