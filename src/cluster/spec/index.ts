@@ -25,7 +25,6 @@ export {
   withCourseVersion,
   withCurrentVersion,
   withExplicitVersion,
-  withStoredVersion,
   type UrlSpec,
 } from './versions.ts';
 export { shapeKey } from './shape-key.ts';
