@@ -4,7 +4,7 @@ let lab;
 const phases = {
   async boot() {
     const { createLab } = await import(process.argv[2]);
-    lab = await createLab({ controlPlanes: 3, workers: 3, kubernetesVersion: '1.35', seed: 1 });
+    lab = await createLab({ controlPlanes: 3, workers: 3, kubernetesVersion: '1.37', seed: 1 });
     await lab.ready;
     await lab.time.step(30_000);
   },

@@ -73,6 +73,7 @@ ${tags.join('\n')}
 /** Writes `lessons/ID/` and `lessons/ID/LANGUAGE/` into a build that will stand at `site`. Gives the number of pages. */
 export async function writeLessonPages(folder, site) {
   const { lessonHeads, lessonOf } = await loadModule('src/lessons/content/library.ts');
+  const { CURRENT } = await loadModule('src/kubernetes/releases/table.ts');
   let pages = 0;
   for (const language of ['en', ...translatedLanguages()])
     for (const head of await lessonHeads(language)) {
@@ -82,7 +83,7 @@ export async function writeLessonPages(folder, site) {
         site,
         language,
         path,
-        kubernetesVersion: (await lessonOf(head.id)).cluster.kubernetesVersion,
+        kubernetesVersion: (await lessonOf(head.id)).cluster.kubernetesVersion ?? CURRENT,
         query: `?lesson=${head.id}&lang=${language}`,
         picture: `${site}lessons/${pictureOf(head)}`,
       };

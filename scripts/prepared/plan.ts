@@ -1,29 +1,30 @@
-/** Lists the clusters that the build ships: the page's first one, those of the lessons and figures, and the common ones of embeds without a version. It doesn't load the simulator. */
+/** Lists the clusters that the build ships: the common shapes, and those of the lessons and figures. It doesn't load the simulator. */
 import { createHash } from 'node:crypto';
-import { shapeKey, completeSpec, FIRST_CLUSTER, withCurrentVersion, type ClusterSpec } from '#spec';
-import { UNVERSIONED } from '#releases';
+import { shapeKey, completeSpec, FIRST_CLUSTER, type ClusterSpec } from '#spec';
+import { CURRENT, type Minor } from '#releases';
 import { english } from '../../src/lessons/content/english.ts';
 import { builtInFigure, FIGURE_NAMES } from '../../src/lessons/content/figures/library.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
 
-const commonShapes = (version: Partial<ClusterSpec>): ClusterSpec[] =>
+/** Teachers' published links name this release, so its common shapes are prepared too. */
+const LINKED: Minor = '1.35';
+
+const commonShapes = (kubernetesVersion: Minor): ClusterSpec[] =>
   [FIRST_CLUSTER, { controlPlanes: 1, workers: 1 }, { controlPlanes: 1, workers: 2 }].map((shape) =>
-    completeSpec({ ...shape, ...version }),
+    completeSpec({ ...shape, kubernetesVersion }),
   );
 
 /** Returns each shape once, by its key. A lesson that names a seed, or has only blank machines, boots. */
 function shapes(): Map<string, ClusterSpec> {
-  const ofLessons = PATH.map((id) => withCurrentVersion(readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`)));
+  const ofLessons = PATH.map((id) => readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`));
   const specs = [
-    ...commonShapes(withCurrentVersion({})),
+    ...commonShapes(CURRENT),
     ...ofLessons.filter(({ seed, controlPlanes }) => seed === undefined && controlPlanes !== 0),
-    ...commonShapes({ kubernetesVersion: UNVERSIONED }),
+    ...commonShapes(LINKED),
     ...FIGURE_NAMES.map((name) => builtInFigure(name)!.cluster),
   ];
-  // A link that names the version gets another etcd manifest.
-  const named = specs.filter(({ keepsRemoved }) => keepsRemoved).map((spec) => ({ ...spec, keepsRemoved: false }));
-  return new Map([...specs, ...named].map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
+  return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
 }
 
 export interface PlannedFile {
@@ -52,8 +53,8 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
 
 /**
  * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The
- * common shapes of the plain page stand alone, because a second file would slow their start noticeably. So do the first cluster of a link
- * without a version, and the smallest of any other topology.
+ * common shapes of the plain page stand alone, because a second file would slow their start noticeably. So do the first cluster of the
+ * `LINKED` release, and the smallest of any other topology.
  */
 export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
@@ -63,7 +64,7 @@ export function planClusters(sources: string, wallMs: number): Plan {
     name: `prepared-cluster-${at}-${hash}.bin`,
     picture: `prepared-picture-${at}-${hash}.bin`,
   }));
-  const alone = [...commonShapes(withCurrentVersion({})), commonShapes({ kubernetesVersion: UNVERSIONED })[0]!].map(shapeKey);
+  const alone = [...commonShapes(CURRENT), commonShapes(LINKED)[0]!].map(shapeKey);
   const bases = clusters.filter(({ key }) => alone.includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
     if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);

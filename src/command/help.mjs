@@ -1,6 +1,6 @@
 // @ts-check
 /** The help of each command. `tabernetes check` has its own. */
-import { CURRENT, MINORS, UNVERSIONED } from '#releases';
+import { CURRENT, MINORS } from '#releases';
 
 const lab = `A Kubernetes cluster in a browser tab.
 
@@ -17,7 +17,7 @@ Options:
   --port N       where to listen on 127.0.0.1 (default: 5173 or the next free one; 0: any)
   --open         open the lab in your browser
   --query Q      the parameters of the page's address: 'kubernetesVersion=${CURRENT}&workers=2'
-                 (versions: ${MINORS.join(', ')}; without one, "lab" uses ${UNVERSIONED})
+                 (versions: ${MINORS.join(', ')}; default: ${CURRENT})
   --verbose      with --headless: print what the page's console says
   --kubeconfig F with --simulated: the file to create, which is deleted at the end
                  (default: a temporary file)

@@ -42,10 +42,7 @@ function workstationApi(
 }
 
 /** The methods that act on the whole cluster. */
-function clusterApi(
-  { options, state, version }: ClusterParts,
-  clusters: Clusters,
-): Pick<Lab, 'snapshots' | 'reset' | 'save' | 'load' | 'close'> {
+function clusterApi({ options, state }: ClusterParts, clusters: Clusters): Pick<Lab, 'snapshots' | 'reset' | 'save' | 'load' | 'close'> {
   return {
     snapshots: {
       take: (name) => clusters.take(name),
@@ -58,9 +55,8 @@ function clusterApi(
       // A reset without arguments uses the course's current spec, which may have changed since the cluster was stored.
       const courseSpec = options.course && Object.keys(changes).length === 0 ? options.spec : undefined;
       const requested = courseSpec ?? changes;
-      const spec = completeSpec(requested, courseSpec ? undefined : withSupportedValues(version.effectiveSpec(state.stored.spec)));
+      const spec = completeSpec(requested, courseSpec ? undefined : withSupportedValues(state.stored.spec));
       assertValidSpec(spec);
-      version.onReset(requested);
       await clusters.reset(spec, requested.seed === undefined);
     },
     save: () => clusters.save(),
@@ -75,7 +71,7 @@ function topologyOf({ state }: ClusterParts): TopologyFacts {
 }
 
 function publicApi(parts: ClusterParts, clusters: Clusters): Lab {
-  const { options, events, state, version, faults, links } = parts;
+  const { options, events, state, faults, links } = parts;
   const core = {
     ...workstationApi(parts, clusters),
     on: events.on,
@@ -94,7 +90,7 @@ function publicApi(parts: ClusterParts, clusters: Clusters): Lab {
     drill: (drillOptions) => clusters.drills.run(drillOptions),
     visitors: createVisitors(clusters.visitors),
     get spec() {
-      return version.effectiveSpec(state.stored.spec);
+      return state.stored.spec;
     },
     get topology() {
       return topologyOf(parts);

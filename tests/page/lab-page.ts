@@ -12,13 +12,13 @@ declare global {
   var lab: Lab;
 }
 
-/** One control plane node and one worker node, as a link without a version opens them. It's for tests of that default and of old data. */
+/** One control plane node and one worker node. The URL names no version, so it also opens what an earlier release has stored. */
 export const UNVERSIONED_SMALL = '?controlPlanes=1&workers=1';
 
 /** The URL parameter that selects the current release. */
 export const CURRENT_VERSION = `kubernetesVersion=${CURRENT}`;
 
-/** The same shape with the current release. The build prepares both. */
+/** The same shape, only with the current release. The build prepares it. */
 export const SMALL = `${UNVERSIONED_SMALL}&${CURRENT_VERSION}`;
 
 /** A single node with the current release. The build doesn't prepare it, so it boots. */

@@ -102,7 +102,7 @@ describe('an exam with tasks', () => {
     await first.solve();
     await first.wait(1000);
     const { startedMs, items } = first.exam.running!;
-    expect([...first.sites][0]!.lab.spec).toMatchObject({ kubernetesVersion: CURRENT, keepsRemoved: true });
+    expect([...first.sites][0]!.lab.spec).toMatchObject({ kubernetesVersion: CURRENT });
     device.locks.clear();
 
     const second = openTab(device);

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { CourseSettings } from '#course';
-import { DEFAULT_SPEC, profileDefaults, whySpecInvalid, type ClusterSpec } from '#spec';
+import { DEFAULT_SPEC, profileDefaults, REMOVED_FIELDS, whySpecInvalid, type ClusterSpec } from '#spec';
 import type { Problem } from '#lessons';
 import { CourseError } from '../folder/course-error.ts';
 import { encodingWarnings } from '../folder/encoding.ts';
@@ -98,7 +98,8 @@ export function readCourseFile(folder: string): CourseFile {
   if (misnamed)
     throw new CourseError(`Rename ${misnamed} to ${COURSE_FILE}. If it belongs to another program, add an empty ${COURSE_FILE}.`);
   const text = optionalText(source);
-  const { value, problems, places } = readBySchema(text, COURSE_FILE, schema);
+  const removed = new Map([...REMOVED_FIELDS].map(([name, advice]) => [`cluster.${name}`, advice]));
+  const { value, problems, places } = readBySchema(text, COURSE_FILE, schema, removed);
   const written = value as WrittenFields;
   const report = (field: string, message: string): undefined =>
     void problems.push({ file: COURSE_FILE, line: places.find(({ name }) => name === field)?.line ?? 1, message: `${field}: ${message}` });

@@ -52,7 +52,8 @@ interface SchemaResult {
   readonly places: { readonly name: string; readonly value: unknown; readonly line: number }[];
 }
 
-export function readBySchema(text: string, file: string, root: Schema): SchemaResult {
+/** `removed` maps the path of each field that no longer exists to what to do instead. */
+export function readBySchema(text: string, file: string, root: Schema, removed: ReadonlyMap<string, string> = new Map()): SchemaResult {
   const lineCounter = new LineCounter();
   const { contents, errors } = parseDocument(text, { lineCounter, prettyErrors: false });
   const problems = errors.map(({ pos, message }) => ({
@@ -74,7 +75,8 @@ export function readBySchema(text: string, file: string, root: Schema): SchemaRe
       const name = String(key);
       const inner = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
       if (typeof inner === 'object') return [name, read(value, inner, prefix + name, lineOf(key))] as const;
-      return [name, report(lineOf(key), `unknown field "${prefix}${name}"; the fields are ${Object.keys(properties).join(', ')}`)] as const;
+      const advice = removed.get(prefix + name) ?? `the fields are ${Object.keys(properties).join(', ')}`;
+      return [name, report(lineOf(key), `unknown field "${prefix}${name}"; ${advice}`)] as const;
     });
     return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }

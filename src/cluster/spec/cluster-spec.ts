@@ -6,11 +6,6 @@ import { profileDefaults, type Profile } from './profiles.ts';
 export interface ClusterSpec {
   /** The Kubernetes minor version that the cluster is created with, such as `'1.34'`. Upgrading the cluster doesn't change this field. */
   readonly kubernetesVersion: string;
-  /**
-   * Keeps commands, flags and APIs that were removed after 1.33 working, with a warning. It's set when the lab, not the user, picks the
-   * version.
-   */
-  readonly keepsRemoved?: boolean;
   /** Gives the cluster the names and settings of another platform. */
   readonly profile?: Profile | undefined;
   readonly topology: 'stacked' | 'external';
@@ -80,13 +75,12 @@ export const NO_CLUSTER = {
 } as const;
 
 /**
- * Fills in missing fields from `base`. A spec with an explicit version doesn't inherit `keepsRemoved`, and one without a control plane
- * doesn't inherit cluster settings. One that names a profile doesn't inherit the settings that the profile has defaults for.
+ * Fills in missing fields from `base`. A spec without a control plane doesn't inherit cluster settings. One that names a profile doesn't
+ * inherit the settings that the profile has defaults for.
  */
 export function completeSpec(spec: Partial<ClusterSpec>, base: ClusterSpec = DEFAULT_SPEC): ClusterSpec {
-  const { keepsRemoved: _, ...strict } = base;
   return {
-    ...(spec.kubernetesVersion === undefined ? base : strict),
+    ...base,
     ...(spec.controlPlanes === 0 && NO_CLUSTER),
     ...profileDefaults(spec),
     ...spec,

@@ -16,15 +16,14 @@ export {
 export { oldBehaviorsOf } from './old-behaviors.ts';
 export { homeDirectory, isKillercoda, profileDefaults, workstationName } from './profiles.ts';
 export { SPEC_PARAMETERS, type SpecParameter } from './url-parameters.ts';
-export { assertValidSpec, whySpecInvalid, withSupportedValues } from './validation.ts';
+export { assertValidSpec, REMOVED_FIELDS, whySpecInvalid, withSupportedValues } from './validation.ts';
 export {
   matchesVersion,
   neededVersion,
+  oldShareLinkVersion,
   pageSpec,
   urlSpec,
-  VersionChoice,
   withCourseVersion,
-  withCurrentVersion,
   withExplicitVersion,
   withStoredVersion,
   type UrlSpec,

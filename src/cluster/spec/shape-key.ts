@@ -1,19 +1,17 @@
 /** Computes the key under which the prepared cluster for a spec is found. */
 import { isObject } from '#stdlib';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { oldBehaviorsOf } from './old-behaviors.ts';
 
 const sorted = (_key: string, value: unknown): unknown =>
   isObject(value) ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) : value;
 
-/** Returns the same key for specs that produce the same disks. Of the old behaviors, only etcd's manifest is on a disk. */
-export function shapeKey(whole: ClusterSpec): string {
-  const { keepsRemoved: _, hosts, untainted, ...spec } = whole;
+/** Returns the same key for specs that produce the same disks. */
+export function shapeKey({ hosts, untainted, ...spec }: ClusterSpec): string {
   const shape = {
     ...spec,
     ...(spec.topology === 'stacked' && { etcdMembers: 0 }),
     ...(hosts?.length && { hosts }),
     ...(untainted && { untainted }),
   };
-  return JSON.stringify({ ...shape, listsEtcdDefaults: oldBehaviorsOf({ spec: whole }).includes('listedEtcdDefaults') }, sorted);
+  return JSON.stringify(shape, sorted);
 }

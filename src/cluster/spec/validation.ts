@@ -7,6 +7,14 @@ import { KILLERCODA_SHAPE, PROFILES } from './profiles.ts';
 
 const POD_START_MS_MAX = 5_000;
 
+/** The fields that a spec no longer has, each with what to do instead. */
+export const REMOVED_FIELDS: ReadonlyMap<string, string> = new Map([
+  [
+    'keepsRemoved',
+    "every cluster now behaves as its release does, so delete this field. If you need something that Kubernetes removed after 1.33, set kubernetesVersion: '1.33'",
+  ],
+]);
+
 const within = (value: unknown, least: number, most: number): value is number =>
   Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
 
@@ -29,8 +37,7 @@ function whyShapeInvalid(spec: ClusterSpec): string[] {
   const wrong: string[] = [];
   if (!MINORS.some((minor) => minor === spec.kubernetesVersion))
     wrong.push(`kubernetesVersion: ${JSON.stringify(spec.kubernetesVersion)} is not one of the strings "${MINORS.join('", "')}"`);
-  for (const name of ['keepsRemoved', 'untainted'] as const)
-    if (typeof (spec[name] ?? false) !== 'boolean') wrong.push(`${name}: ${JSON.stringify(spec[name])} is neither true nor false`);
+  if (typeof (spec.untainted ?? false) !== 'boolean') wrong.push(`untainted: ${JSON.stringify(spec.untainted)} is neither true nor false`);
   if (spec.topology !== 'stacked' && spec.topology !== 'external')
     wrong.push(`topology: ${JSON.stringify(spec.topology)} is neither "stacked" nor "external"`);
   if (spec.controlPlanes === 0) wrong.push(...whyClusterNeeded(spec));
@@ -86,7 +93,9 @@ class InvalidSpecError extends Error {
   }
 }
 
+/** Checks a spec that a caller has asked for. Unlike a stored one, it may not have a removed field. */
 export function assertValidSpec(spec: ClusterSpec): void {
-  const reasons = whySpecInvalid(spec);
+  const removed = [...REMOVED_FIELDS].filter(([name]) => name in spec).map(([name, advice]) => `${name}: ${advice}`);
+  const reasons = [...removed, ...whySpecInvalid(spec)];
   if (reasons.length > 0) throw new InvalidSpecError(reasons);
 }

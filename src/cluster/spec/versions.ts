@@ -1,27 +1,20 @@
 /**
- * Every rule that chooses a cluster's Kubernetes version. A version that a URL, spec or file names always applies. If none is named:
- *
- * - A page without cluster parameters, a course and a built-in lesson run `CURRENT`. They also get `keepsRemoved`, so that commands
- *   written for the older `UNVERSIONED` release keep working.
- * - Other URLs, scripts and stored records run `UNVERSIONED`, because they may date from when the lab had only that release.
+ * Every rule that chooses a cluster's Kubernetes version. What was stored keeps its own. A new cluster gets the one that its URL, spec,
+ * file or course names, and otherwise `completeSpec` gives it `CURRENT`.
  */
-import { CURRENT, UNVERSIONED } from '#releases';
+import { UNVERSIONED } from '#releases';
 import { FIRST_CLUSTER, type ClusterSpec } from './cluster-spec.ts';
 import { profileDefaults } from './profiles.ts';
 
 type Spec = Partial<ClusterSpec>;
 
-/** Sets the current Kubernetes release on a spec that has no version. */
-export const withCurrentVersion = (spec: Spec): Spec =>
-  spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT };
-
-/** Sets the course's Kubernetes version, or else the current release, on a spec that has no version. */
+/** Sets the course's Kubernetes version, if it names one, on a spec that has no version. */
 export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: Spec }): Spec =>
-  withCurrentVersion({ ...spec, kubernetesVersion: spec.kubernetesVersion ?? cluster.kubernetesVersion });
+  withExplicitVersion(spec, spec.kubernetesVersion ?? cluster.kubernetesVersion);
 
 /** Overrides a lesson's or task's version with the one that the URL names, if there is one. */
 export const withExplicitVersion = (spec: Spec, kubernetesVersion: string | undefined): Spec =>
-  kubernetesVersion === undefined ? spec : { ...spec, kubernetesVersion, keepsRemoved: false };
+  kubernetesVersion === undefined ? spec : { ...spec, kubernetesVersion };
 
 /** Migrates a spec that was stored before specs had a version. */
 export const withStoredVersion = (stored: ClusterSpec): ClusterSpec => ({
@@ -35,7 +28,15 @@ export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | 
 
 /** Returns the Kubernetes version that a lesson's or task's file asks for, but only if its cluster is running a different one. */
 export const neededVersion = (written: Spec, actual: Spec): string | undefined =>
-  written.keepsRemoved || written.kubernetesVersion === actual.kubernetesVersion ? undefined : written.kubernetesVersion;
+  written.kubernetesVersion === actual.kubernetesVersion ? undefined : written.kubernetesVersion;
+
+/** The query that **Create link** wrote in versions 0.1.0 and 0.2.0, which had only one Kubernetes release and didn't name it. */
+const FIRST_SHARE_LINK =
+  /^(topology=external&etcdMembers=\d+&)?controlPlanes=\d+&workers=\d+&zones=\d+(&(seed|proxyMode|cloudProvider|addons)=[^&]*)*&ephemeral=1(&|$)/;
+
+/** Returns the Kubernetes version that a share link without `kubernetesVersion` was made on, or undefined for any other query. */
+export const oldShareLinkVersion = (query: URLSearchParams): string | undefined =>
+  FIRST_SHARE_LINK.test(query.toString()) ? UNVERSIONED : undefined;
 
 /** The cluster settings from a page's URL. */
 export interface UrlSpec {
@@ -57,43 +58,8 @@ export function urlSpec(fields: Spec, kubernetesVersion: string | undefined, url
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...fields } : fields, courseVersion };
 }
 
-/** Returns the spec of a page's new cluster. `isScripted` is true if a host page, the bridge or the URL's commands drive the lab. */
-export function pageSpec({ spec, courseVersion }: UrlSpec, courseCluster: Spec | undefined, isScripted: boolean): Spec {
+/** Returns the spec of a page's new cluster. */
+export function pageSpec({ spec, courseVersion }: UrlSpec, courseCluster?: Spec): Spec {
   const base = { ...(courseCluster ?? FIRST_CLUSTER), ...(spec.profile && { workers: 1, ...profileDefaults(spec) }) };
-  const requested = { ...base, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) };
-  const isPlainPage = !isScripted && Object.keys(spec).length === 0;
-  return courseCluster || isPlainPage ? withCurrentVersion(requested) : requested;
-}
-
-/**
- * Tracks whether the caller of an open lab chose its Kubernetes version explicitly. The choice isn't stored, so a link with a version turns
- * off a stored cluster's `keepsRemoved` only until the page closes.
- */
-export class VersionChoice {
-  #isNamed: boolean;
-  /** Whether the named version switches off a stored cluster's `keepsRemoved`. */
-  #overridesStored: boolean;
-
-  constructor(requested: Spec = {}, courseCluster?: Spec) {
-    this.#isNamed = requested.kubernetesVersion !== undefined && !requested.keepsRemoved;
-    // A version that comes from the course doesn't override a stored cluster. It applies only to new clusters.
-    this.#overridesStored = this.#isNamed && requested.kubernetesVersion !== courseCluster?.kubernetesVersion;
-  }
-
-  /** Records the spec that `lab.reset` was called with. */
-  onReset(requested: Spec): void {
-    if (requested.keepsRemoved) this.#overridesStored = false;
-    if (requested.kubernetesVersion !== undefined) this.#isNamed = !requested.keepsRemoved;
-  }
-
-  /** Returns the spec that a stored cluster runs with. */
-  effectiveSpec(stored: ClusterSpec): ClusterSpec {
-    return this.#overridesStored && stored.keepsRemoved ? { ...stored, keepsRemoved: false } : stored;
-  }
-
-  /** Whether the cluster's Kubernetes version is only a default, rather than one that somebody chose. */
-  isUnversioned(stored: ClusterSpec): boolean {
-    const { keepsRemoved, kubernetesVersion } = this.effectiveSpec(stored);
-    return keepsRemoved || (kubernetesVersion === UNVERSIONED && !this.#isNamed);
-  }
+  return withExplicitVersion({ ...base, ...spec }, courseVersion);
 }

@@ -5,6 +5,8 @@ export interface ReleaseRow {
   readonly patch: number;
   /** The newest patch version that has packages and images, so that a new cluster can be upgraded. */
   readonly newestPatch: number;
+  /** The day on which upstream support ends, from kubernetes.io/releases. */
+  readonly endOfLife: string;
   readonly go: string;
   /** The version of kubernetes-cni in the package repository. */
   readonly cniPlugins: string;
@@ -23,6 +25,7 @@ export const RELEASES = {
   '1.33': {
     patch: 13,
     newestPatch: 14,
+    endOfLife: '2026-06-28',
     go: 'go1.24.9',
     cniPlugins: '1.6.0',
     coreDnsBuild: 'go1.23.3, 51e11f1',
@@ -34,6 +37,7 @@ export const RELEASES = {
   '1.34': {
     patch: 3,
     newestPatch: 10,
+    endOfLife: '2026-10-27',
     go: 'go1.24.11',
     cniPlugins: '1.7.1',
     coreDnsBuild: 'go1.24.1, 707c7c1',
@@ -45,6 +49,7 @@ export const RELEASES = {
   '1.35': {
     patch: 6,
     newestPatch: 7,
+    endOfLife: '2027-02-28',
     go: 'go1.25.11',
     cniPlugins: '1.8.0',
     coreDnsBuild: 'go1.25.2, 1db4568',
@@ -56,6 +61,7 @@ export const RELEASES = {
   '1.36': {
     patch: 2,
     newestPatch: 3,
+    endOfLife: '2027-06-28',
     go: 'go1.26.4',
     cniPlugins: '1.9.1',
     coreDnsBuild: 'go1.26.1, dd1df4f',
@@ -67,6 +73,7 @@ export const RELEASES = {
   '1.37': {
     patch: 2,
     newestPatch: 3,
+    endOfLife: '2027-10-28',
     go: 'go1.26.10',
     cniPlugins: '1.9.1',
     coreDnsBuild: 'go1.26.5, 424d125',

@@ -417,7 +417,6 @@ export class Clusters {
       createdWallMs,
       certificates,
       links: {},
-      refusesMistakes: true,
       hasNoisyClient: undefined,
       visitors: undefined,
       builtImages: undefined,

@@ -35,7 +35,6 @@ function newState(options: LabOptions, spec: ClusterSpec): StoredLab {
     createdWallMs,
     lastWallMs: createdWallMs,
     certificates: freshCertificates(createdWallMs),
-    refusesMistakes: true,
     machines: {},
     plan,
     removed: [],

@@ -1,5 +1,4 @@
 /** Builds the parts that a lab needs to run its machines: the stored state, the clock, the machines and their power switches. */
-import { VersionChoice } from '#spec';
 import { createEvents, type Events } from '../api/events.ts';
 import { freshWallMs, type LabOptions } from '../api/lab-options.ts';
 import { FaultList } from '../state/fault-list.ts';
@@ -18,7 +17,6 @@ import { createStuckCalls } from './stuck-calls.ts';
 
 export interface MachineParts {
   readonly options: LabOptions;
-  readonly version: VersionChoice;
   readonly events: Events;
   readonly faults: FaultList;
   readonly state: LabState;
@@ -32,7 +30,6 @@ export interface MachineParts {
 /** Builds the parts from the stored state. No machine is powered on yet. */
 export function createMachineParts(options: LabOptions, stored: StoredLab): MachineParts {
   const { dataCentre, course, realWallMs } = options;
-  const version = new VersionChoice(options.spec, course?.cluster);
   const events = createEvents();
   const state = createLabState(options.store, stored, events);
   const machines = new Map<string, LabMachine>();
@@ -46,7 +43,7 @@ export function createMachineParts(options: LabOptions, stored: StoredLab): Mach
     rate: options.paused ? 0 : (options.rate ?? 1),
     untilAnyStuck: (step) => (dataCentre.onSilence ? stuck.untilAnyStuck(step) : step),
   });
-  const provisioning = createProvisioning(state, version, course && describeCourse(course));
+  const provisioning = createProvisioning(state, course && describeCourse(course));
   const shared = {
     options,
     events,
@@ -57,5 +54,5 @@ export function createMachineParts(options: LabOptions, stored: StoredLab): Mach
   };
   const roster = createRoster(machines, { ...shared, stuck, provisioning, onMachineBooted: new Listeners(), onPowerCut: new Listeners() });
   roster.replace(stored.plan);
-  return { ...shared, version, faults: new FaultList(events), roster, power: new Power(state, roster, provisioning) };
+  return { ...shared, faults: new FaultList(events), roster, power: new Power(state, roster, provisioning) };
 }

@@ -2,17 +2,15 @@
  * Builds the description of the cluster that each machine gets at boot, and again when machines are added, removed or powered on or off.
  */
 import type { workstation } from '#contracts';
-import { oldBehaviorsOf, type VersionChoice } from '#spec';
 import type { LabState } from '../state/lab-state.ts';
 
 export type Provisioning = Readonly<Record<string, unknown>>;
 
 /** Returns a function that describes the cluster as it is at that moment. */
-export const createProvisioning = (state: LabState, version: VersionChoice, course: workstation.Course | undefined) => (): Provisioning => {
+export const createProvisioning = (state: LabState, course: workstation.Course | undefined) => (): Provisioning => {
   const { spec, createdWallMs, machines, builtImages } = state.stored;
   return {
-    spec: version.effectiveSpec(spec),
-    oldBehaviors: oldBehaviorsOf(state.stored, version),
+    spec,
     machines: state.plan,
     createdWallMs,
     off: Object.keys(machines).filter((name) => machines[name]!.power === 'off'),

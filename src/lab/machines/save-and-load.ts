@@ -58,7 +58,6 @@ export function savedStateOf(stored: StoredLab, nowMs: number): SavedState {
     disks,
     certificates,
     ...(diskLatencies && { diskLatencies }),
-    ...(stored.refusesMistakes && { refusesMistakes: true }),
     ...(stored.hasNoisyClient && { hasNoisyClient: true }),
     ...(stored.builtImages && { builtImages: stored.builtImages }),
     ...(stored.visitors && { visitors: stored.visitors }),

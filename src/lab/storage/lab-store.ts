@@ -68,8 +68,6 @@ export interface StoredLab {
   readonly timeline?: string | undefined;
   /** The names of the images that docker has built and pushed. The images themselves are on the machines' disks. */
   readonly builtImages?: workstation.BuiltImages | undefined;
-  /** Enables strict validation. Clusters stored by earlier versions lack it, so their invalid manifests keep working. */
-  readonly refusesMistakes?: true | undefined;
   /** The previous cluster's disks, which `lab.load` has yet to replace with the loaded ones. It's set only during a load. */
   readonly replaces?: readonly string[] | undefined;
   /** Whether the machines use their second set of disks. Each restore writes to the unused set and then flips this flag. */

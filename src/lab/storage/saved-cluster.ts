@@ -102,7 +102,6 @@ const STATE: Readonly<Record<keyof SavedState, Check>> = {
     having({ down: oneOf(true, false, undefined), latencyMs: optional(number), jitterMs: optional(number), loss: optional(number) }),
   ),
   disks: mapOf(machineName, oneOf('full', 'slow', 'read-only', 'corrupt-tail')),
-  refusesMistakes: oneOf(true, undefined),
   hasNoisyClient: oneOf(true, undefined),
   visitors: oneOf(undefined),
   builtImages: optional(having({ address: text, local: imageIds, pushed: imageIds })),

@@ -1,5 +1,4 @@
 /** Loads the built-in lessons in a given language. The files are fetched once, on first use. */
-import { withCurrentVersion } from '#spec';
 import { hasTaskBlock } from '../engine/file/fences.ts';
 import type { Lesson, LessonHead } from '../engine/file/lesson.ts';
 import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
@@ -43,8 +42,7 @@ export async function lessonOf(id: string, language = 'en', seed = 0, release?: 
   const [texts, others] = await Promise.all([englishTexts(), translationOf(language)?.lessons()]);
   const text = texts.get(id);
   if (text === undefined) return undefined;
-  const written = readLesson(textForRelease(text, id, release), fileOf(id), seed);
-  const lesson = { ...written, cluster: withCurrentVersion(written.cluster) };
+  const lesson = readLesson(textForRelease(text, id, release), fileOf(id), seed);
   const translation = others?.get(id);
   return translation === undefined ? lesson : translateLesson(lesson, textForRelease(translation, id, release), fileOf(id, language));
 }

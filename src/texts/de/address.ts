@@ -22,6 +22,8 @@ export const address: Catalogue['address'] = {
     variant: 'die nächste Variante der Aufgabe',
   },
   taskAndLesson: 'Die URL nennt eine Aufgabe und eine Lektion. Das Lab öffnet die Aufgabe.',
+  keepsRemoved:
+    'Jeder Cluster verhält sich jetzt wie sein Release. Lösche deshalb keepsRemoved aus der URL. Wenn du etwas brauchst, das Kubernetes nach 1.33 entfernt hat, ergänze kubernetesVersion=1.33.',
   noPanel: (names, there) => `panels=${names} in der URL nennt eine unbekannte Ansicht. Es gibt ${there}.`,
   otherShape: (kept, opened) =>
     `Die Topologie oder Version in der URL passt nicht zu deinem gespeicherten Cluster „${kept}“, deshalb hat das Lab „${opened}“ geöffnet. „${kept}“ bleibt unverändert.`,

@@ -201,8 +201,6 @@ export const panel: Catalogue['panel'] = {
     goesOn: 'kubectl funktioniert weiter',
     stops: 'kubectl schlägt fehl',
     compare: 'Zwei Topologien vergleichen',
-    olderDefault: (older, current) =>
-      `Ein Link mit Cluster-Einstellungen oder Befehlen öffnet ${older}, wenn er keine Version nennt, damit ältere Links weiter funktionieren. Für ${current} ergänze die URL um \`kubernetesVersion=${current}\` oder erstelle einen neuen Cluster.`,
   },
   hosts: {
     title: 'Hosts',
@@ -226,6 +224,9 @@ export const panel: Catalogue['panel'] = {
     customize: 'Anpassen …',
     back: 'Zu den Vorlagen',
     version: 'Kubernetes-Version',
+    endedVersion: (minor) => `${minor} (End of Life)`,
+    endOfLife: (minor, day) =>
+      `Der Support für Kubernetes ${minor} ist am ${day} ausgelaufen, es gibt keine Patches mehr. Im Lab kannst du die Version weiter nutzen.`,
     proxyMode: 'kube-proxy-Modus',
     ipvs: 'ipvs (veraltet)',
     cloud: 'Cloud',

@@ -23,6 +23,8 @@ export const english = {
     variant: 'the task’s next variant',
   },
   taskAndLesson: 'The URL names both a task and a lesson. Opening the task.',
+  keepsRemoved:
+    'Every cluster now behaves as its release does, so delete keepsRemoved from the URL. If you need something that Kubernetes removed after 1.33, add kubernetesVersion=1.33.',
   noPanel: (names: string, there: string) => `panels=${names} in the URL names an unknown panel. The panels are ${there}.`,
   otherShape: (kept: string, opened: string) =>
     `The URL’s topology or version doesn’t match your stored cluster “${kept}”, so the lab opened “${opened}” instead. “${kept}” is unchanged.`,

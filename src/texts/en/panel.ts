@@ -204,8 +204,6 @@ export const english = {
     goesOn: 'kubectl keeps working',
     stops: 'kubectl fails',
     compare: 'Compare two topologies',
-    olderDefault: (older: string, current: string) =>
-      `A link with cluster settings or commands opens ${older} unless it names a version, so that older links keep working. For ${current}, add \`kubernetesVersion=${current}\` to the URL, or create a new cluster.`,
   },
   hosts: {
     title: 'Hosts',
@@ -229,6 +227,9 @@ export const english = {
     customize: 'Customize…',
     back: 'Back to presets',
     version: 'Kubernetes version',
+    endedVersion: (minor: string) => `${minor} (end of life)`,
+    endOfLife: (minor: string, day: string) =>
+      `Kubernetes ${minor} reached its end of life on ${day}, and gets no more patches. You can still use it in the lab.`,
     proxyMode: 'kube-proxy mode',
     ipvs: 'ipvs (deprecated)',
     cloud: 'Cloud',

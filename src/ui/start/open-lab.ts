@@ -10,7 +10,7 @@ import {
   preparedPicture,
   type ClusterStore,
 } from '#lab/browser';
-import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
+import { newClusterSpec, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';
 import { endUnused, idle, keepCode, onIdle, startEarly, workers } from './workers.ts';
@@ -40,7 +40,7 @@ async function untilIdle(page: MountedPage): Promise<void> {
  * Starts loading the lab's code and workers. Failures are ignored, because whatever needs a file requests it again and reports the error.
  */
 export function prefetchLab(parameters: PageParameters): void {
-  const { controlPlanes = 1 } = newClusterSpec(parameters, false);
+  const { controlPlanes = 1 } = newClusterSpec(parameters);
   const expectsLoadBalancer = controlPlanes > 1 && !parameters.lesson && !parameters.task;
   void Promise.allSettled([startEarly(expectsLoadBalancer), loadLabModules(), prepared()]);
 }
@@ -57,9 +57,7 @@ export async function buildLab(
   isStored: boolean,
   course: Pick<LabOptions, 'lessons'> = {},
 ): Promise<Lab> {
-  // In a frame, don't default to the current Kubernetes release, because the frame's URL may have been written for an older one. A SCORM
-  // frame is exempt, because its package includes the lab.
-  const spec = newClusterSpec(parameters, parent !== window && !platformProgress());
+  const spec = newClusterSpec(parameters);
   const newPicture = ignoreFailure(preparedPicture(spec), 'the map then shows the machines as they start');
   let store: ClusterStore | undefined;
   if (isStored) {

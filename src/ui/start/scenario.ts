@@ -29,14 +29,13 @@ async function readCluster<Result>(
   workers: PageWorkers['pool'],
   read: (lab: Lab) => Promise<Result>,
 ): Promise<Result | undefined> {
-  const spec = await storedSpec(name);
-  if (!spec) return undefined;
+  if (!(await storedSpec(name))) return undefined;
   const ownership = await claim(name);
   let lab: Lab | undefined;
   try {
     if (!ownership.isOwner) await ownership.takeOver();
     const store = await openStore(name, (reason) => page.notify(reason));
-    lab = await makeLab({ ...page.labOptions, workers, spec, store, cluster: name, storage: 'indexeddb', resume: true });
+    lab = await makeLab({ ...page.labOptions, workers, spec: {}, store, cluster: name, storage: 'indexeddb', resume: true });
     await ignoreFailure(lab.ready, 'a broken cluster is converted as it is');
     return await read(lab);
   } finally {
@@ -82,7 +81,7 @@ export function scenarioOf(parameters: PageParameters, page: MountedPage, worker
   return {
     ...pageCourse()!.scenarios![key]!,
     key,
-    cluster: newClusterSpec(parameters, parent !== window),
+    cluster: newClusterSpec(parameters),
     async findOldCluster() {
       await recoverChanged(page, workers).catch(report);
       return findOldCluster(key, page, workers).catch(report);

@@ -2,7 +2,16 @@
  * Parses and validates the page's URL parameters. A bad value falls back to its default and adds a notice. Unknown parameters are ignored,
  * so that links made for a later version still open.
  */
-import { pageSpec, SPEC_PARAMETERS, urlSpec, whyNameInvalid, type ClusterSpec, type SpecParameter, type UrlSpec } from '#spec';
+import {
+  oldShareLinkVersion,
+  pageSpec,
+  SPEC_PARAMETERS,
+  urlSpec,
+  whyNameInvalid,
+  type ClusterSpec,
+  type SpecParameter,
+  type UrlSpec,
+} from '#spec';
 import { MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '#texts/en/address.ts';
@@ -199,10 +208,8 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
 }
 
 /** Returns the spec that the page creates its cluster with, unless it has a stored one. */
-export function newClusterSpec(parameters: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
-  const { embed, isDockCluster, bridge, run } = parameters;
-  const courseCluster = pageCourse()?.cluster ?? (isDockCluster ? DOCK_CLUSTER : undefined);
-  return pageSpec(parameters, courseCluster, embed || isFramed || bridge || run.length > 0);
+export function newClusterSpec(parameters: PageParameters): Partial<ClusterSpec> {
+  return pageSpec(parameters, pageCourse()?.cluster ?? (parameters.isDockCluster ? DOCK_CLUSTER : undefined));
 }
 
 function readPanels(read: Reader): readonly NamedPanel[] {
@@ -261,7 +268,8 @@ function readAssignment(read: Reader): Assignment | undefined {
 
 /** Parses a query string, with or without its question mark. Never throws. */
 export function readParameters(search: string): PageParameters {
-  const read = createReader(new URLSearchParams(search));
+  const query = new URLSearchParams(search);
+  const read = createReader(query);
   const assignment = readAssignment(read);
   // Ignore `dock` and `embed` with an assignment, because their layouts have no Learn page to show it on.
   const dock = read.flag('dock') && !assignment;
@@ -273,8 +281,9 @@ export function readParameters(search: string): PageParameters {
   const task = read.text('task');
   const lesson = read.text('lesson');
   if (task !== null && lesson !== null) read.notices.push(() => addressTexts().taskAndLesson);
+  if (query.has('keepsRemoved')) read.notices.push(() => addressTexts().keepsRemoved);
   return {
-    ...urlSpec(readSpec(read), read.choice('kubernetesVersion', MINORS, defaultShape), {
+    ...urlSpec(readSpec(read), read.choice('kubernetesVersion', MINORS, defaultShape) ?? oldShareLinkVersion(query), {
       embed,
       opensLessonOrTask: (task ?? lesson) !== null,
     }),

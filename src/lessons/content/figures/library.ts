@@ -1,5 +1,4 @@
 /** The built-in figures. They're short, so all languages are in one file. */
-import { withCurrentVersion } from '#spec';
 import { readFigure } from '../../engine/file/figure.ts';
 import type { Lesson } from '../../engine/file/lesson.ts';
 import { translateLesson } from '../../engine/file/translate.ts';
@@ -11,8 +10,7 @@ const files = import.meta.glob<string>('./*.md', { query: '?raw', import: 'defau
 /** Returns undefined for an unknown name. A figure without a translation is in English. */
 export function builtInFigure(name: string, language = 'en'): Lesson | undefined {
   if (!FIGURE_NAMES.includes(name)) return undefined;
-  const written = readFigure(files[`./${name}.md`]!, `figures/${name}.md`);
-  const figure = { ...written, cluster: withCurrentVersion(written.cluster) };
+  const figure = readFigure(files[`./${name}.md`]!, `figures/${name}.md`);
   const translation = files[`./${name}.${language}.md`];
   return translation === undefined ? figure : translateLesson(figure, translation, `figures/${name}.${language}.md`);
 }

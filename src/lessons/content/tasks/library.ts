@@ -1,5 +1,4 @@
 /** Loads the built-in practice tasks in a given language. The files are fetched once, on first use. */
-import { withCurrentVersion } from '#spec';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
 import type { Task, TaskHead } from '../../engine/file/task.ts';
@@ -31,7 +30,6 @@ export async function taskHeads(language = 'en'): Promise<readonly TaskHead[]> {
 export async function taskOf(id: string, language = 'en', seed = 0): Promise<Task | undefined> {
   const [english, translations] = await bothTexts(language);
   const [file, translation] = [english.get(id), translations?.get(id)];
-  const written = file && readTask(...file, seed);
-  const task = written && { ...written, cluster: withCurrentVersion(written.cluster) };
+  const task = file && readTask(...file, seed);
   return task && translation ? translateTask(task, ...translation) : task;
 }

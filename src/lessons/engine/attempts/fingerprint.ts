@@ -15,7 +15,7 @@ const SECOND_FORMAT = 2 ** 32;
 const hashOf = (parts: unknown): number => fnv1a(JSON.stringify(parts));
 
 /** Drops the version from a spec. A stored attempt keeps its own version, so it stays valid when a built-in lesson moves to a new one. */
-const shapeOf = ({ kubernetesVersion: _version, keepsRemoved: _keeps, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
+const shapeOf = ({ kubernetesVersion: _version, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
 
 const conditionsOf = ({ checks }: { readonly checks: readonly Pick<Task['checks'][number], 'id' | 'when'>[] }): unknown =>
   checks.map(({ id, when }) => [id, when.text]);

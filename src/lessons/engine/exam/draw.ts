@@ -1,4 +1,5 @@
 /** Chooses an exam's tasks or questions, and weighs them. Pure: the same seed draws the same exam. */
+import { completeSpec } from '#spec';
 import type { Practice } from '../practice/practice.ts';
 import { DOMAIN_WEIGHTS } from '../file/curriculum.ts';
 import type { TaskHead } from '../file/task.ts';
@@ -98,8 +99,8 @@ export async function taskItems(
   const items = drawTasks(kind, await practice.examHeads(), random).map(async ({ id, domain }) => {
     const variant = Math.floor(random() * 1_000_000);
     const task = await practice.task(id, variant);
-    const { kubernetesVersion, keepsRemoved } = practice.clusterOf(task);
-    return { id, group: domain, seed: variant, of: pointsOf(task), kubernetesVersion, keepsRemoved };
+    const { kubernetesVersion } = completeSpec(practice.clusterOf(task));
+    return { id, group: domain, seed: variant, of: pointsOf(task), kubernetesVersion };
   });
   return weighTasks(await Promise.all(items));
 }

@@ -26,7 +26,6 @@ export interface ExamItem {
   readonly seed: number;
   /** The Kubernetes version that the task had when the exam was drawn. Questions have none. */
   readonly kubernetesVersion?: string | undefined;
-  readonly keepsRemoved?: boolean | undefined;
   /** The task's detailed grade. It's missing if the task was never opened or couldn't be graded. */
   readonly grade?: Grade;
   /** For a question, `answer` is the right choice and `choice` is the learner's. */

@@ -19,12 +19,9 @@ const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs
 /** The attempt key of the exam's task with the index `at`. */
 export const taskKeyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
-/**
- * Adds the Kubernetes version to a task from an old record that lacks it. `keepsRemoved` makes the cluster as lenient about removed
- * features as it is outside an exam.
- */
+/** Adds the Kubernetes version to a task from an old record that lacks it. */
 const migrateTask = (task: ExamItem): ExamItem =>
-  task.kubernetesVersion === undefined ? { ...task, kubernetesVersion: UNVERSIONED, keepsRemoved: task.keepsRemoved ?? true } : task;
+  task.kubernetesVersion === undefined ? { ...task, kubernetesVersion: UNVERSIONED } : task;
 
 function parseExam(text: string | null): ExamRecord | undefined {
   const stored: unknown = JSON.parse(text ?? `{"format":${FORMAT}}`);

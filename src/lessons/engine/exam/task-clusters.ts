@@ -150,8 +150,8 @@ export class TaskClusters {
   }
 
   async #task(exam: ExamRecord, at: number): Promise<Task> {
-    const { id, seed, kubernetesVersion, keepsRemoved = false } = exam.items[at]!;
+    const { id, seed, kubernetesVersion } = exam.items[at]!;
     const task = await this.options.practice.task(id, seed);
-    return { ...task, cluster: { ...task.cluster, kubernetesVersion, keepsRemoved } };
+    return { ...task, cluster: { ...task.cluster, kubernetesVersion } };
   }
 }

@@ -1,5 +1,5 @@
 /** Reads a lesson's cluster spec, and rejects one that the lab can't build. */
-import { completeSpec, DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#spec';
+import { completeSpec, DEFAULT_SPEC, REMOVED_FIELDS, whySpecInvalid, type ClusterSpec } from '#spec';
 import type { Field } from './fields.ts';
 
 const SPEC = [
@@ -21,6 +21,7 @@ const SPEC = [
 
 /** Returns the spec in the form that `lab.reset` takes. */
 export function readCluster(field: Field): Partial<ClusterSpec> {
+  for (const [name, value] of field.entries()) if (REMOVED_FIELDS.has(name)) value.fail(`${name}: ${REMOVED_FIELDS.get(name)}`);
   const fields = field.fields<string>(...SPEC);
   for (const addon of fields.addons?.list() ?? []) addon.text();
   for (const setting of Object.values(fields.etcd?.fields(...Object.keys(DEFAULT_SPEC.etcd)) ?? {})) setting?.number(1);

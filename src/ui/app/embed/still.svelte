@@ -29,7 +29,7 @@
   let head = $state.raw<StillHead | undefined>(file ? undefined : STILL_HEADS[`${kind}/${id}`]);
   let problem = $state.raw<unknown>();
   let widthPx = $state(0);
-  const shape = $derived({ ...SMALLEST, ...(kind ? head?.shape : newClusterSpec(parameters, true)) });
+  const shape = $derived({ ...SMALLEST, ...(kind ? head?.shape : newClusterSpec(parameters)) });
   const isEtcd = parameters.panels.find(isView) === 'etcd';
 
   async function readOwnFile(url: string): Promise<void> {

@@ -27,7 +27,8 @@ interface Clusters {
 
 async function loadFigure(name: string, kubernetesVersion: string | undefined, clusters: Clusters): Promise<FigureState> {
   const head = await loadHead(name, new URLSearchParams(location.search));
-  const spec = withCourseVersion(withExplicitVersion(head.cluster, kubernetesVersion), pageCourse() ?? { cluster: {} });
+  const course = isBuiltIn(name) ? undefined : pageCourse();
+  const spec = withExplicitVersion(course ? withCourseVersion(head.cluster, course) : head.cluster, kubernetesVersion);
   // A prepared cluster's own picture has the leaders where the running one will have them.
   const picture = await ignoreFailure(clusters.preparedPicture(spec), 'the figure then draws its spec');
   return new FigureState(head, {

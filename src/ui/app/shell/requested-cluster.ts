@@ -10,7 +10,7 @@ import { reasonOf } from '#texts/reason-of.ts';
 import type { Views } from '../../state/context.ts';
 import { courseCluster } from '../../state/page-course.ts';
 import { readParameters, specAddress } from '../../state/parameters.ts';
-import { keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
+import { keepChoice, keptText } from '../../state/preferences/kept-choices.ts';
 
 /** Resolves to a stored cluster's spec, or undefined if there is none with that name. */
 export type StoredSpec = (cluster: string) => Promise<ClusterSpec | undefined>;
@@ -55,6 +55,12 @@ const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${c
 const reshapedText = ({ kubernetesVersion, ...shape }: ClusterSpec): string =>
   JSON.stringify(kubernetesVersion === UNVERSIONED ? shape : { ...shape, kubernetesVersion });
 
+/** Whether the user has changed the requested cluster into the stored one. Up to version 1.1.0, either text may have `keepsRemoved`. */
+function wasReshaped(cluster: string, requested: Shape, stored: ClusterSpec): boolean {
+  const migrated = (text = ''): string => text.replace(/,"keepsRemoved":\w+/, '');
+  return migrated(keptText(reshapedKey(cluster, requested))) === migrated(reshapedText(stored));
+}
+
 /** Picks the first name that is free or has a matching cluster, and shows a notice if that isn't the URL's name. */
 export async function chooseCluster(
   { lab, parameters, addressBar }: Views,
@@ -68,7 +74,7 @@ export async function chooseCluster(
     // Ignore a read error here. Opening the cluster will fail in the same way and report it.
     if (read.status === 'rejected') return { name, isFresh: false };
     const stored = read.value ?? (name === cluster ? running : undefined);
-    if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [reshapedText(stored)])) continue;
+    if (stored && differences(spec, stored).length > 0 && !wasReshaped(name, spec, stored)) continue;
     if (name !== cluster) {
       addressBar.setQuery({ cluster: name });
       if (!embed || !stored) lab.notify(() => addressTexts().otherShape(cluster, name));

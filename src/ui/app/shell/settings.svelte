@@ -10,7 +10,7 @@
   import Hosts from '../../features/cluster/panel/hosts.svelte';
   import NewClusterButton from '../../features/cluster/new-cluster/new-cluster-button.svelte';
   import OfflineState from '../../features/cluster/panel/offline-state.svelte';
-  import VersionFacts from '../../features/cluster/panel/version-facts.svelte';
+  import { simulatedText } from '../../model/versions.ts';
   import { offersDrill } from '../../state/places.ts';
   import WatchBoot from '../../features/cluster/panel/watch-boot.svelte';
   import Icon from '../../components/icon.svelte';
@@ -48,7 +48,7 @@
 {#if spec}
   <div class="summary">
     <p class="fine-print">{topologyText(spec)}</p>
-    <VersionFacts />
+    <p class="compact-text" data-version>{simulatedText(lab.versions)}</p>
     <OfflineState />
   </div>
   <!-- These buttons are here only where the header lacks them. -->

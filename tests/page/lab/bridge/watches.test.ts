@@ -19,7 +19,7 @@ test('a watch has to list again after a restore or a reload, and revisions jump 
     Number(((await (await fetch(secrets)).json()) as { metadata: ListMeta }).metadata.resourceVersion);
   const watch = async (from: number): Promise<string> =>
     (await fetch(`${secrets}?watch=1&timeoutSeconds=1&resourceVersion=${from}`)).text();
-  await tab.page.goto(`${site.url}?controlPlanes=1&workers=1&kubernetesVersion=1.35&bridge`);
+  await tab.page.goto(`${site.url}?controlPlanes=1&workers=1&bridge`);
   await bridge.attached;
   await tab.ready();
   const { id } = await tab.page.evaluate(() => lab.snapshots.take('start'));

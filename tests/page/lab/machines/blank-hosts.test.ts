@@ -12,7 +12,7 @@ import { openScene } from '../../dock.ts';
 import { openLab } from '../../lab-page.ts';
 
 test('draws a host by what runs on it, also after a power cut and a reload', async () => {
-  const tab = await openLab('?controlPlanes=0&hosts=server,spare&kubernetesVersion=1.35#map');
+  const tab = await openLab('?controlPlanes=0&hosts=server,spare#map');
   onTestFinished(() => tab.close());
   const { page } = tab;
   const card = (row: string, name: string) => page.getByRole('group', { name: row, exact: true }).getByRole('article', { name });

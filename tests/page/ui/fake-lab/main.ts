@@ -1,4 +1,5 @@
 /** The page over a fake lab. Served by the tests and for looking at it; never built into the lab. `fake-ready`, `fake-off`, `fake-pods`, `fake-visitors` and `fake-states` say how it begins, and so does `fake-machines` in the session's storage. `fake-copies` shows the buttons that open a copy. With `recorded`, it waits for a recording instead. */
+import { CURRENT } from '#releases';
 import { mountPage, readParameters, loadFirstLanguage } from '#ui';
 import { createFakeLab, type FakeOptions } from './fake-lab.ts';
 import { fakeRecord } from './fake-visitors.ts';
@@ -20,7 +21,7 @@ const standard = {
   proxyMode: 'iptables',
   runtime: 'containerd',
   cloudProvider: 'none',
-  kubernetesVersion: '1.33',
+  kubernetesVersion: CURRENT,
   extraArgs: {},
   etcd: { heartbeatMs: 100, electionMs: 1_000, quotaBytes: 1 },
   zones: 3,

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openLab } from '../../lab-page.ts';
 import { weightAtFirstAnswer } from './download-size.ts';
 
-test.each(['', '?controlPlanes=3&workers=3'])('a first visit to "%s" stays within its limits until kubectl answers', async (query) => {
+test.each(['', '?kubernetesVersion=1.35'])('a first visit to "%s" stays within its limits until kubectl answers', async (query) => {
   const tab = await openLab(query, { prefetchesCode: true });
   onTestFinished(() => tab.close());
   const { downloadKiB, scriptMiB } = await weightAtFirstAnswer(tab.page, tab.served);

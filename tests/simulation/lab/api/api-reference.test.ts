@@ -48,7 +48,7 @@ test('the reference lists exactly the members of a lab', () => {
 test('the reference lists exactly the events, the faults and the fields of the spec', () => {
   expect(firstCells(tableAfter('| Event |'))).toEqual(Object.keys(EVENTS).sort());
   expect(firstCells(tableAfter('| Fault |'))).toEqual(faults.map(({ name }) => name).sort());
-  const optional = ['hosts', 'keepsRemoved', 'podStartMs', 'profile', 'untainted', 'workerSize'];
+  const optional = ['hosts', 'podStartMs', 'profile', 'untainted', 'workerSize'];
   expect(firstCells(tableAfter('### The spec'))).toEqual([...Object.keys(lab.spec), ...optional].sort());
 });
 

@@ -24,15 +24,21 @@ test('other sources or another clock give other names', () => {
 test("the first screen's cluster comes first, and it and every base stand alone", () => {
   const { files } = planClusters('a', WALL_MS);
   expect(files[0]).toMatchObject({ spec: { ...FIRST_CLUSTER, kubernetesVersion: CURRENT }, base: undefined });
-  expect(files.find(({ key }) => key === shapeKey(completeSpec(FIRST_CLUSTER)))).toHaveProperty('base', undefined);
+  expect(files.find(({ key }) => key === shapeKey(completeSpec({ ...FIRST_CLUSTER, kubernetesVersion: '1.35' })))).toHaveProperty(
+    'base',
+    undefined,
+  );
   const bases = files.filter(({ name }) => files.some(({ base }) => base === name));
   expect(new Set(bases.map(({ base }) => base))).toEqual(new Set([undefined]));
 });
 
-test.each([{ workers: 1 }, { workers: 2 }])('%o without a version is stored as its differences from the current one', (shape) => {
-  const { files } = planClusters('a', WALL_MS);
-  const [old, current] = [shape, { ...shape, kubernetesVersion: CURRENT, keepsRemoved: true }].map((spec) =>
-    files.find(({ key }) => key === shapeKey(completeSpec(spec)))!,
-  );
-  expect(old!.base).toBe(current!.name);
-});
+test.each([{ workers: 1 }, { workers: 2 }])(
+  '%o on 1.35, which teachers’ links name, is stored as its differences from the current one',
+  (shape) => {
+    const { files } = planClusters('a', WALL_MS);
+    const [old, current] = [{ ...shape, kubernetesVersion: '1.35' }, shape].map((spec) =>
+      files.find(({ key }) => key === shapeKey(completeSpec(spec)))!,
+    );
+    expect(old!.base).toBe(current!.name);
+  },
+);

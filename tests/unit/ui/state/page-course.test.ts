@@ -15,7 +15,7 @@ function pageWith(manifest: object) {
   return (pathname: string, search = '') => {
     vi.stubGlobal('location', { pathname, search });
     const parameters = readParameters(search);
-    return { ...parameters, newSpec: newClusterSpec(parameters, true) };
+    return { ...parameters, newSpec: newClusterSpec(parameters) };
   };
 }
 
@@ -40,7 +40,7 @@ test('each course has its own named clusters, and still opens a stored one', asy
 
 test("the course's spec is only for a new cluster, and the URL wins", () => {
   const { spec, newSpec } = pageWith({ cluster: { workers: 2 } })('/', '?embed');
-  expect([spec, newSpec]).toEqual([{}, { workers: 2, kubernetesVersion: '1.35', keepsRemoved: true }]);
+  expect([spec, newSpec]).toEqual([{}, { workers: 2 }]);
   const open = pageWith({ cluster: { workers: 2, kubernetesVersion: '1.34' } });
   expect(open('/', '?workers=3').newSpec).toEqual({ workers: 3, kubernetesVersion: '1.34' });
   expect(open('/', '?kubernetesVersion=1.33').newSpec).toEqual({ workers: 2, kubernetesVersion: '1.33' });

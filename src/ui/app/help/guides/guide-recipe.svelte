@@ -18,7 +18,7 @@
   const { lab, learning } = views;
   const texts = $derived(helpTexts().guides.recipe);
   const parameters = $derived(readParameters(recipe.query));
-  const wanted = $derived(completeSpec(pageSpec(parameters, undefined, false)));
+  const wanted = $derived(completeSpec(pageSpec(parameters)));
   const shape = $derived(shapeOf(wanted));
   let wasCreatedHere = $state(false);
   /** A fault is part of the starting point, so the right machines aren't enough for an example that has one. */

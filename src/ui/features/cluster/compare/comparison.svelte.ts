@@ -81,7 +81,7 @@ export class Comparison {
       const from = fork && (await this.#own.lab?.snapshots.read(fork.snapshot.id));
       const { spec, versions } = this.#own;
       const kubernetesVersion = releaseNamed(versions.cluster.at(-1) ?? spec?.kubernetesVersion).minor;
-      const specs = this.shapes.map((shape) => ({ ...shape, kubernetesVersion, keepsRemoved: spec?.keepsRemoved ?? false }));
+      const specs = this.shapes.map((shape) => ({ ...shape, kubernetesVersion }));
       const labs = await open(fork ? [{}, {}] : specs, from);
       if (generation !== this.#generation) return labs.forEach((lab) => lab.close());
       this.sides = labs.map((lab) => new Side(lab));

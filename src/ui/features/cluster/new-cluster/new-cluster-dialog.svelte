@@ -12,6 +12,7 @@
   import Notice from '../../../components/notice.svelte';
   import { getViews } from '../../../state/context.ts';
   import PresetCards from './preset-cards.svelte';
+  import { endOfLifeNote } from './end-of-life.ts';
   import { changesFor, PRESETS, shapeOf, type Preset, type Shape } from './presets.ts';
   import { courseSpec, replaceCluster } from './replace-cluster.ts';
   import ShapeFields from './shape-fields.svelte';
@@ -30,6 +31,7 @@
   const isBlank = $derived(shape.controlPlanes === 0);
   const changes = $derived(changesFor(shape, present, ofCourse ?? present));
   const even = $derived(isBlank ? undefined : evenMembersNotice(shape));
+  const endOfLife = $derived(endOfLifeNote(shape.kubernetesVersion));
   const costs = $derived(machineCosts(shape));
   let problem = $state<string>();
 
@@ -50,7 +52,7 @@
     if (!isConfirmed) return;
     // Read the choices first, because closing the dialog unmounts it.
     const needsTaintRemoved = preset.id === 'oneNode' && !isBlank && shape.workers === 0;
-    const wanted = { shape, isCoursePreset: preset.id === 'course', needsTaintRemoved };
+    const wanted = { shape, needsTaintRemoved };
     dialog.close();
     void replaceCluster(views, wanted);
     await tick();
@@ -72,6 +74,7 @@
       {#if customized}<ShapeFields first={preset.shape} onChange={show} />
       {:else}<PresetCards {presets} chosen={preset} onChoose={(chosen) => (preset = chosen)} />{/if}
       <p class="fine-print">{isBlank ? words.onlyHosts : words.machines(costs.all, costs.parts)}</p>
+      {#if endOfLife}<Notice class="compact-text" role="status">{endOfLife}</Notice>{/if}
       {#if even}<Notice class="compact-text" role="status">{even}</Notice>{/if}
     </div>
     <div class="actions flex-wrap">

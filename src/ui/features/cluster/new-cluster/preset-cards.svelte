@@ -2,6 +2,7 @@
 <script lang="ts">
   import { panelTexts } from '#texts/en/panel.ts';
   import KindIcon from '../../../components/kind-icon.svelte';
+  import { versionLabel } from './end-of-life.ts';
   import PresetPicture from './preset-picture.svelte';
   import type { Preset } from './presets.ts';
 
@@ -23,7 +24,7 @@
           <b>{title}</b>
         </span>
         <span class="compact-text">{about}</span>
-        <span class="fine-print">Kubernetes {preset.shape.kubernetesVersion}</span>
+        <span class="fine-print">Kubernetes {versionLabel(preset.shape.kubernetesVersion)}</span>
       </span>
     </label>
   {/each}

@@ -1,6 +1,5 @@
 /** The clusters that New cluster offers, and the changes that turn the running cluster into one of them. Pure. */
 import { DEFAULT_SPEC, FIRST_CLUSTER, NO_CLUSTER, completeSpec, type ClusterSpec } from '#spec';
-import { CURRENT } from '#releases';
 
 /** The fields of a spec that the user can choose. */
 export interface Shape extends Pick<
@@ -35,10 +34,7 @@ export function shapeOf(spec: ClusterSpec): Shape {
   };
 }
 
-const preset = (id: Preset['id'], spec: Partial<ClusterSpec>): Preset => ({
-  id,
-  shape: shapeOf(completeSpec({ kubernetesVersion: CURRENT, ...spec })),
-});
+const preset = (id: Preset['id'], spec: Partial<ClusterSpec>): Preset => ({ id, shape: shapeOf(completeSpec(spec)) });
 
 export const PRESETS: readonly Preset[] = [
   preset('oneNode', { controlPlanes: 1, workers: 0 }),

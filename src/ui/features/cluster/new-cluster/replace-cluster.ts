@@ -1,7 +1,7 @@
 /** Replaces the learner's cluster in one step of Undo, for the New cluster dialog and for a guide's examples. */
 import { tick } from 'svelte';
 import type { Lab } from '#lab';
-import { completeSpec, NO_CLUSTER, withCourseVersion, type ClusterSpec } from '#spec';
+import { completeSpec, NO_CLUSTER, type ClusterSpec } from '#spec';
 import { frameTexts } from '#texts/en/frame.ts';
 import { undoTexts } from '#texts/en/undo.ts';
 import { reasonOf } from '#texts/reason-of.ts';
@@ -16,7 +16,6 @@ interface Wanted {
   readonly shape: Shape;
   /** Without them, the add-ons carry over. */
   readonly addons?: readonly string[] | undefined;
-  readonly isCoursePreset?: boolean;
   readonly needsTaintRemoved?: boolean;
   /** A fault to inject once the cluster is ready. */
   readonly fault?: string | undefined;
@@ -25,15 +24,14 @@ interface Wanted {
 /** The course's current cluster spec, which may have changed since the running cluster was stored. */
 export function courseSpec(): ClusterSpec | undefined {
   const course = pageCourse();
-  return course && completeSpec(withCourseVersion(course.cluster, course));
+  return course && completeSpec(course.cluster);
 }
 
-function specToCreate(changes: Partial<ClusterSpec>, { shape, isCoursePreset = false }: Wanted): Partial<ClusterSpec> {
+function specToCreate(changes: Partial<ClusterSpec>, shape: Shape): Partial<ClusterSpec> {
   const ofCourse = courseSpec();
   if (!ofCourse) return changes;
   const { seed: _, ...base } = ofCourse;
-  const keepsRemoved = isCoursePreset && base.keepsRemoved === true && base.kubernetesVersion === shape.kubernetesVersion;
-  return { ...base, ...(shape.controlPlanes === 0 && NO_CLUSTER), ...changes, keepsRemoved };
+  return { ...base, ...(shape.controlPlanes === 0 && NO_CLUSTER), ...changes };
 }
 
 /** Resolves to whether the new cluster has become ready. It rejects only if the old one is still there. */
@@ -72,7 +70,7 @@ export async function replaceCluster(views: Views, wanted: Wanted): Promise<void
       async () => {
         // Put the new spec in the URL, except in a course, whose cluster opens from a URL without any spec parameters.
         if (!pageCourse()) addressBar.replaceQuery(query);
-        if (!(await reset(views, running, specToCreate(changes, wanted)))) return;
+        if (!(await reset(views, running, specToCreate(changes, shape)))) return;
         if (needsTaintRemoved) await removeTaint(running);
         if (fault) await running.faults.begin(fault);
       },

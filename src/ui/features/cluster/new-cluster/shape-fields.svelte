@@ -4,6 +4,7 @@
   import { MINORS } from '#releases';
   import { SUPPORTED } from '#spec';
   import { panelTexts } from '#texts/en/panel.ts';
+  import { versionLabel } from './end-of-life.ts';
   import type { Shape } from './presets.ts';
 
   const { first, onChange }: { first: Shape; onChange: (shape: Shape) => void } = $props();
@@ -19,7 +20,7 @@
   <label>
     {words.version}
     <select class="control" required bind:value={wanted.kubernetesVersion} {@attach (field) => field.focus()}>
-      {#each MINORS as minor (minor)}<option value={minor}>{minor}</option>{/each}
+      {#each MINORS as minor (minor)}<option value={minor}>{versionLabel(minor)}</option>{/each}
     </select>
   </label>
   <label>

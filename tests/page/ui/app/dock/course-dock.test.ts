@@ -5,6 +5,7 @@
 // @covers src/texts/en/dock.ts
 import type { Frame, Page } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { seriousViolations } from '../../../axe.ts';
 import { openCourseSite, type CourseSite } from '../../../course-site.ts';
 import { step, STORY } from '../../../story.ts';
@@ -55,7 +56,7 @@ test('a course page runs its blocks in one shell, through logins, editors, a new
     expect(results).toEqual([{ exitCode: 3 }, OK]);
     expect(await read('day/text')).toBe('\ta\n\nb\n1!b\n');
     expect(await page.evaluate('states.join()')).toBe('a queued,b queued,a running,a failed,b running,b done');
-    expect(await call('spec')).toMatchObject({ kubernetesVersion: '1.35' });
+    expect(await call('spec')).toMatchObject({ kubernetesVersion: CURRENT });
     await hasFocus('button');
   });
 

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openLab } from '../../../lab-page.ts';
 
 test('after a reload without quorum, the message powers the machines on instead of offering a new cluster', async () => {
-  const tab = await openLab('?controlPlanes=3&workers=1&kubernetesVersion=1.35');
+  const tab = await openLab('?controlPlanes=3&workers=1');
   onTestFinished(() => tab.close());
   await tab.ready();
   const { page } = tab;

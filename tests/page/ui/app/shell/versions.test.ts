@@ -1,11 +1,12 @@
 /** Settings and the map show the versions that really run, and a URL's version chooses among stored clusters. */
 // @covers src/ui/features/cluster/map/version-tag.svelte
-// @covers src/ui/features/cluster/panel/version-facts.svelte
+// @covers src/ui/app/shell/settings.svelte
 import type { Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
+import { lessonOf } from '#lessons';
 import { CURRENT, releaseNamed } from '#releases';
 import { openSettings } from '../../../dock.ts';
-import { openLab, UNVERSIONED_SMALL } from '../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, UNVERSIONED_SMALL } from '../../../lab-page.ts';
 import { openRecordedPage } from '../../../recorded-page.ts';
 
 async function expectVersion(page: Page, versions: string): Promise<void> {
@@ -30,34 +31,29 @@ test('the page follows its components from one version to another', async () => 
   expect(tab.errors).toEqual([]);
 });
 
-test("a URL's version chooses among the stored clusters", async () => {
-  const tab = await openLab('');
+test("a stored cluster keeps its version, and a URL's version chooses among the stored clusters", async () => {
+  const tab = await openLab(`${UNVERSIONED_SMALL}&kubernetesVersion=1.35`);
   onTestFinished(() => tab.close());
+  const opened = () => tab.page.evaluate(() => [lab.cluster, lab.spec.kubernetesVersion]);
   await tab.ready();
-  await tab.open('?kubernetesVersion=1.33');
-  await expectVersion(tab.page, '1.33');
-  expect(await tab.page.evaluate(() => lab.cluster)).toBe('default-v1-33');
-  expect(await tab.page.getByText('unless it names a version').count()).toBe(0);
-  await tab.open('?workers=3');
-  expect(await tab.page.evaluate(() => [lab.cluster, lab.spec.kubernetesVersion])).toEqual(['default', CURRENT]);
+  for (const query of ['?embed&workers=1', '?lang=en']) {
+    await tab.open(query);
+    expect(await opened()).toEqual(['default', '1.35']);
+  }
+  await expectVersion(tab.page, '1.35');
+  await tab.open(`?${CURRENT_VERSION}`);
+  await expectVersion(tab.page, CURRENT);
+  expect(await opened()).toEqual([`default-v${CURRENT.replace('.', '-')}`, CURRENT]);
   expect(tab.errors).toEqual([]);
 });
 
-test('Settings says why a link without a version opens the older release', async () => {
-  const tab = await openLab(UNVERSIONED_SMALL);
-  onTestFinished(() => tab.close());
-  await expectVersion(tab.page, '1.33');
-  expect(await tab.page.locator('[data-version] + p').innerText()).toMatch(
-    /opens 1\.33 unless it names a version.*kubernetesVersion=1\.35/,
-  );
-});
-
 test('a lesson that a link opens on the wrong version offers the right one', async () => {
-  const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.35');
+  const needed = (await lessonOf('upgrade-without-downtime'))!.cluster.kubernetesVersion;
+  const tab = await openLab(`?lesson=upgrade-without-downtime&${CURRENT_VERSION}`);
   onTestFinished(() => tab.close());
-  const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.34' });
+  const reopen = tab.page.getByRole('button', { name: `Reopen with ${needed}` });
   await reopen.click();
-  await tab.page.waitForFunction(() => window.lab?.spec?.kubernetesVersion === '1.34');
+  await tab.page.waitForFunction((version) => window.lab?.spec?.kubernetesVersion === version, needed);
   await tab.page.locator('.lesson-column [data-step]').first().waitFor();
   expect(await reopen.count()).toBe(0);
   expect(tab.errors).toEqual([]);

@@ -7,6 +7,7 @@
 // @covers src/ui/state
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { collectErrors, createProfile, type Profile } from '../../../chromium.ts';
 import { serveLab } from '../../../serve.ts';
 import { openTab, terminalMenu } from '../../../dock.ts';
@@ -49,7 +50,7 @@ describe('the page over a real cluster', () => {
   test('types the lines of the address into the terminal once the cluster is ready', async () => {
     const rows = page.locator('.xterm-rows');
     await rows.getByText('typed by the address').last().waitFor();
-    await expect.poll(() => rows.textContent()).toContain('v1.33');
+    await expect.poll(() => rows.textContent()).toContain(`v${CURRENT}`);
   });
 
   test('shows who leads etcd, that the nodes are Ready, and the pods of the API', async () => {

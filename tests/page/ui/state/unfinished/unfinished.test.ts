@@ -2,6 +2,7 @@
 // @covers src/ui/app/shell/cut-off-notice.svelte
 import type { Frame, Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { openClockMenu } from '../../../dock.ts';
 import { sampleOf } from '../../../../sample.ts';
 import { seriousViolations } from '../../../axe.ts';
@@ -17,7 +18,7 @@ const HELM = 'helm upgrade --install shop ./shop --wait --set readinessProbe.ini
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 const INSTALL_KUBEADM = `ssh server bash -e <<'END'
 sysctl -w net.ipv4.ip_forward=1
-repository=https://pkgs.k8s.io/core:/stable:/v1.35/deb
+repository=https://pkgs.k8s.io/core:/stable:/v${CURRENT}/deb
 curl -fsSL $repository/Release.key | gpg --dearmor -o /etc/apt/keyrings/k.gpg
 echo "deb [signed-by=/etc/apt/keyrings/k.gpg] $repository/ /" > /etc/apt/sources.list.d/k.list
 apt-get update

@@ -5,6 +5,7 @@
 // @covers src/os/shell/repository-url.ts
 // @covers src/tools/workstation/workstation.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { withCourseVersion, type ClusterSpec } from '#spec';
 import { internalsOf, memoryStore } from '#lab';
 import { simulatedLab } from '#lab/simulated';
@@ -153,7 +154,7 @@ test('a learner works through a course and its update', async () => {
     ]);
     await settle(lab.snapshots.restore(id));
     expect(await run('cat a.txt b.txt')).toBe('twomine');
-    expect(lab.spec).toMatchObject({ workers: 1, kubernetesVersion: '1.35', keepsRemoved: true });
+    expect(lab.spec).toMatchObject({ workers: 1, kubernetesVersion: CURRENT });
     await settle(lab.reset());
     expect([lab.spec.workers, lab.spec.kubernetesVersion, await run('cat b.txt')]).toEqual([0, '1.34', 'two']);
   });

@@ -252,6 +252,7 @@ test('New cluster passes on every customized field, and nothing after Cancel', a
     await dialog.getByLabel(label).selectOption(value);
   for (const [label, value] of Object.entries({ 'Control plane nodes': '5', 'Worker nodes': '2', Seed: '7', 'Blank hosts': 'db, cache' }))
     await dialog.getByLabel(label).fill(value);
+  await dialog.getByText('Kubernetes 1.34 reached its end of life on October 27, 2026').waitFor();
   await expect.poll(() => cutOffIn(dialog)).toEqual([]);
   await dialog.getByText('10 machines: 1 load balancer, 5 control plane nodes, 2 worker nodes, 2 hosts.').waitFor();
   await click('Create cluster…');

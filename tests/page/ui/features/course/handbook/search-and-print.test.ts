@@ -1,6 +1,7 @@
 /** The handbook's search and its printed form, which need no running cluster. */
 // @covers src/ui/app/help
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { seriousViolations } from '../../../../axe.ts';
 import { openRecordedPage, type RecordedPage } from '../../../../recorded-page.ts';
 
@@ -49,7 +50,7 @@ test('Help opens the handbook, which prints whole and alone', async () => {
   await part('[data-topic="glossary/quorum"]').waitFor();
   expect(await seriousViolations(open.page)).toEqual([]);
   await open.page.emulateMedia({ media: 'print' });
-  expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.35\.$/);
+  expect(await part('body').innerText()).toMatch(new RegExp(`^The cluster[^]*Kubernetes ${CURRENT}\\.$`));
   expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
   await open.page.emulateMedia({ media: 'screen' });
 });
