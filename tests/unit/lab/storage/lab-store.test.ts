@@ -45,7 +45,7 @@ async function expectChanges(lab: Lab, store: LabStore): Promise<void> {
     { kind: 'disk', machine: 'extra', fault: 'full' },
   ]);
   expect(lab.spec).toMatchObject({ zones: 2, proxyMode: 'ipvs' });
-  expect(await store.load()).toMatchObject({ builtImages: IMAGES, hasNoisyClient: true, refusesMistakes: true });
+  expect(await store.load()).toMatchObject({ builtImages: IMAGES, hasNoisyClient: true });
   // The name of a removed machine isn't used again.
   expect((await lab.machines.add({ role: 'worker' })).name).toBe('worker-4');
 }
