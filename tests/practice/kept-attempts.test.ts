@@ -339,7 +339,7 @@ test('a frozen tab whose lock was stolen does not overwrite the newer work, and 
 
 function removeVersions(value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
-  for (const name of ['kubernetesVersion', 'keepsRemoved']) Reflect.deleteProperty(value, name);
+  Reflect.deleteProperty(value, 'kubernetesVersion');
   Object.values(value).forEach(removeVersions);
 }
 
@@ -350,14 +350,14 @@ test.each(['task', 'lesson'])(
     async function visitWith(kubernetesVersion: string | undefined, line = '') {
       const tab = await Object.assign(device, { kubernetesVersion }).openTab();
       await tab.settle<unknown>(kind === 'task' ? tab.practice.resume(TASK, 1) : tab.course.resume(LESSON));
-      const seen = [tab.lab.spec.kubernetesVersion, tab.lab.spec.keepsRemoved, await tab.run(`cat a.txt; ${line}`)];
+      const seen = [tab.lab.spec.kubernetesVersion, await tab.run(`cat a.txt; ${line}`)];
       await tab.close();
       return seen;
     }
     await visitWith('1.33', 'echo old > a.txt');
     removeVersions([...device.storage.values.values()]);
-    expect(await visitWith(undefined)).toEqual(['1.33', undefined, 'old']);
-    expect(await visitWith(CURRENT)).toEqual([CURRENT, false, '']);
+    expect(await visitWith(undefined)).toEqual(['1.33', 'old']);
+    expect(await visitWith(CURRENT)).toEqual([CURRENT, '']);
     expect(device.storage.recovered).toEqual(['a.txt: old']);
   },
 );

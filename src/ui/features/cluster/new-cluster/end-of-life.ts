@@ -13,6 +13,7 @@ export const versionLabel = (minor: string): string => (hasEnded(minor) ? panelT
 /** Returns undefined for a release that is still supported. */
 export function endOfLifeNote(minor: string): string | undefined {
   if (!hasEnded(minor)) return undefined;
+  // eslint-disable-next-line no-restricted-globals -- a date for the reader, in their language
   const day = new Intl.DateTimeFormat(activeLanguage(), { dateStyle: 'long', timeZone: 'UTC' }).format(endMsOf(minor));
   return panelTexts().newCluster.endOfLife(minor, day);
 }
