@@ -15,15 +15,14 @@ export {
 } from './machine-plan.ts';
 export { homeDirectory, isKillercoda, profileDefaults, workstationName } from './profiles.ts';
 export { SPEC_PARAMETERS, type SpecParameter } from './url-parameters.ts';
-export { assertValidSpec, whySpecInvalid, withSupportedValues } from './validation.ts';
+export { assertValidSpec, REMOVED_FIELDS, whySpecInvalid, withSupportedValues } from './validation.ts';
 export {
   matchesVersion,
   neededVersion,
+  oldShareLinkVersion,
   pageSpec,
   urlSpec,
-  VersionChoice,
   withCourseVersion,
-  withCurrentVersion,
   withExplicitVersion,
   type UrlSpec,
 } from './versions.ts';

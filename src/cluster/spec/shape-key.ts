@@ -6,8 +6,7 @@ const sorted = (_key: string, value: unknown): unknown =>
   isObject(value) ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) : value;
 
 /** Returns the same key for specs that produce the same disks. */
-export function shapeKey(whole: ClusterSpec): string {
-  const { keepsRemoved: _, hosts, untainted, ...spec } = whole;
+export function shapeKey({ hosts, untainted, ...spec }: ClusterSpec): string {
   const shape = {
     ...spec,
     ...(spec.topology === 'stacked' && { etcdMembers: 0 }),
