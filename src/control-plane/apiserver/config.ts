@@ -18,6 +18,8 @@ export interface ApiServerConfig {
   readonly externalHost?: string | undefined;
   readonly release: Release;
   readonly flagz?: string | undefined;
+  /** Writes the text of /statusz, if the server has that page. */
+  readonly statusz?: (() => string) | undefined;
   /** --v. */
   readonly verbosity: number;
   readonly securePort: number;

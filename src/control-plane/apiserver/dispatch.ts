@@ -47,10 +47,11 @@ async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const health = await core.health.serve(path, query);
   if (health) return health;
   if (path === '/debug/flags/v') return (await core.load(loadEndpoints)).serveVerbosity(core, exchange);
-  const { flagz, hasPriorityAndFairness } = core.config;
+  const { flagz, statusz, hasPriorityAndFairness } = core.config;
   if (path.startsWith('/debug/') && hasPriorityAndFairness)
     return (await core.load(loadEndpoints)).serveFlowDump(core.priorityLevels(), core.clock, exchange.info) ?? pageNotFound;
-  if (path === '/flagz' && flagz) return { status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: flagz };
+  const page = path === '/flagz' ? flagz : path === '/statusz' ? statusz?.() : undefined;
+  if (page) return { status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: page };
   const metrics = path === '/metrics' ? await metricsText(core) : path === '/metrics/slis' ? core.health.metricsText() : undefined;
   if (metrics !== undefined) return { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: metrics };
   const remote = /^\/apis(\/[^/]+)?\/?$/.test(path) ? await remoteVersions(core) : [];

@@ -1,5 +1,5 @@
 /** Starts and stops kube-apiserver: it reads its flags, connects to etcd, and serves HTTPS until it gets SIGTERM. */
-import { listenFailureText, withRelativePaths } from '#client';
+import { listenFailureText, withRelativePaths, statuszPage } from '#client';
 import { createEtcdClient } from '#etcd/client';
 import { isEtcdError } from '#etcd/errors';
 import {
@@ -55,6 +55,8 @@ function logger(process: Process): Log {
   };
 }
 
+const DEBUGGING_PATHS = ['/healthz', '/livez', '/metrics', '/readyz', '/version'];
+
 function logAdmission(log: Log, config: ApiServerConfig): void {
   const { mutating, validating } = admissionFor(config);
   const loaded = (kind: string, names: readonly string[]): string =>
@@ -99,7 +101,7 @@ function makeServer(
   const { telemetry } = process;
   const { audit } = settings;
   const server: ApiServer = createApiServer({
-    config: settings.config,
+    config: { ...settings.config, statusz: statuszPage('kube-apiserver', settings.config.release, process, DEBUGGING_PATHS) },
     etcd,
     clock,
     random,

@@ -58,6 +58,7 @@ function explainAdmission(message: string | undefined): string {
     [/violates PodSecurity "(\w+)/, texts.podSecurity],
     [/failed calling webhook "(.+?)"/, texts.webhookDown],
     [/(?:admission webhook|ValidatingAdmissionPolicy) ["'](.+?)["']/, texts.policy],
+    [/policy ["'](.+?)["'] (?:with binding '.+?' )?denied request/, texts.policy],
     ...referenceRules(),
   ] as const;
   return explainBy(rules, message) ?? texts.other;

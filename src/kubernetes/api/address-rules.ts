@@ -1,5 +1,5 @@
-// Validates the IP addresses and host names in networking kinds (util/validation ip.go). Fields that existed before 1.33 still accept
-// spellings such as 010.0.0.1, and the server warns about them.
+// Validates the IP addresses and host names in networking kinds (util/validation ip.go). Fields that existed before 1.33 accept
+// spellings such as 010.0.0.1 with a warning, until strict-addresses.ts refuses them.
 import {
   invalid,
   isDns1123Label,
@@ -13,7 +13,7 @@ import {
 import { canonicalIp, cidrContains, networkAddress, quoteGo } from '#stdlib';
 import { validateFormat } from './field-rules.ts';
 
-const futureRelease = 'will be considered invalid in a future Kubernetes release';
+export const futureRelease = 'will be considered invalid in a future Kubernetes release';
 
 /** The transport protocols of a port, in the order that errors list them. */
 export const portProtocols: readonly string[] = ['SCTP', 'TCP', 'UDP'];
@@ -28,7 +28,10 @@ export function ipFamilyOf(text: string): 'IPv4' | 'IPv6' | undefined {
 /** Returns a CIDR in its standard spelling with the host bits kept, or undefined if the text isn't a CIDR. */
 export function canonicalCidr(text: string): string | undefined {
   const [, address = '', length] = /^(.*)\/(\d+)$/.exec(text) ?? [];
-  const cidr = `${canonicalIp(address) ?? ''}/${Number(length)}`;
+  const canonical = canonicalIp(address) ?? '';
+  // The prefix length of an IPv4-mapped range includes the 96 bits before the IPv4 address.
+  const isMapped = address.includes(':') && !canonical.includes(':');
+  const cidr = `${canonical}/${Number(length) - (isMapped ? 96 : 0)}`;
   return isValidCidr(cidr).length === 0 ? cidr : undefined;
 }
 

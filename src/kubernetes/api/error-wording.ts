@@ -2,6 +2,7 @@
 // only if its logic changed.
 import type { FieldError } from '#apimachinery';
 import type { Change, Release } from '#releases';
+import { futureRelease } from './address-rules.ts';
 
 /** A replacement in an error message. With `field`, it applies only to errors whose field path matches. */
 type Rewording = readonly [before: string | RegExp, after: string, field?: RegExp];
@@ -37,3 +38,6 @@ export function rewordFor(release: Release, errors: readonly FieldError[]): Fiel
     ),
   }));
 }
+
+export const rewordWarnings = (release: Release, warnings: string[]): string[] =>
+  release.has('callsOldAddressesInvalid') ? warnings.map((text) => text.replace(`${futureRelease}: use`, 'is invalid: use')) : warnings;

@@ -79,7 +79,8 @@ function dropFromJobSpec(spec: types.Job['spec'], drop: Drop): void {
 const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> = {
   Pod({ spec, status = {} }: types.Pod, drop) {
     dropFromPodSpec(spec, drop);
-    for (const field of ['extendedResourceClaimStatus', 'resources', 'allocatedResources'] as const) drop(OFF, status, field);
+    for (const field of ['resources', 'allocatedResources'] as const) drop('InPlacePodLevelResourcesVerticalScaling', status, field);
+    drop(OFF, status, 'extendedResourceClaimStatus');
     drop(OFF, status, 'nodeAllocatableResourceClaimStatuses');
     drop(OFF, status, 'volumeHealth');
     drop('DynamicResourceAllocation', status, 'resourceClaimStatuses');
@@ -136,7 +137,7 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
     for (const error of [status?.attachError, status?.detachError]) drop('MutableCSINodeAllocatableCount', error, 'errorCode');
   },
   CustomResourceDefinition({ status }: types.CustomResourceDefinition, drop) {
-    for (const holder of [status, ...(status?.conditions ?? [])]) drop(OFF, holder, 'observedGeneration');
+    for (const holder of [status, ...(status?.conditions ?? [])]) drop('CRDObservedGenerationTracking', holder, 'observedGeneration');
   },
 };
 

@@ -1,4 +1,5 @@
 // The explicit list of kinds and the lookups over it.
+import { mutatingAdmissionPolicy, mutatingAdmissionPolicyBinding } from './admissionregistration/mutatingadmissionpolicy.ts';
 import { validatingAdmissionPolicy, validatingAdmissionPolicyBinding } from './admissionregistration/validatingadmissionpolicy.ts';
 import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './admissionregistration/webhookconfiguration.ts';
 import { customResourceDefinition } from './apiextensions/customresourcedefinition.ts';
@@ -111,6 +112,8 @@ export const kinds: readonly Kind[] = Object.freeze([
   validatingWebhookConfiguration,
   validatingAdmissionPolicy,
   validatingAdmissionPolicyBinding,
+  mutatingAdmissionPolicy,
+  mutatingAdmissionPolicyBinding,
   flowSchema,
   priorityLevelConfiguration,
   apiService,

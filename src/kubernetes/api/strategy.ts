@@ -8,7 +8,8 @@ import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
 import { checkWithLegacyFallback } from './legacy-validation-fallback.ts';
-import { rewordFor } from './error-wording.ts';
+import { rewordFor, rewordWarnings } from './error-wording.ts';
+import { validateStrictAddresses } from './strict-addresses.ts';
 
 const tracksGeneration = (
   { tracksGeneration: setting = false }: Pick<Kind['strategy'], 'tracksGeneration'>,
@@ -50,6 +51,7 @@ function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: Strat
   return rewordFor(context.release, [
     ...validateNewMetadata(kind, object.metadata, context.release),
     ...(kind.strategy.validate?.(object, context) ?? []),
+    ...validateStrictAddresses(kind, object, context.release),
   ]);
 }
 
@@ -108,6 +110,7 @@ function checkUpdate<T extends KubeObject>(
     (now: T, before: T): FieldError[] => [
       ...validateChangedMetadata(kind, now.metadata, before.metadata, context.release),
       ...(rule?.(now, before, context) ?? []),
+      ...validateStrictAddresses(kind, now, context.release, before),
     ];
   const { validateUpdate, validateStatus } = kind.strategy;
   const isStatus = subresource?.name === 'status';
@@ -159,7 +162,8 @@ export function warningsFor<T extends KubeObject>(
   subresource?: Subresource<T>,
 ): string[] {
   if (subresource) return old ? (subresource.strategy?.warnings?.(object, old) ?? []) : [];
-  return [...(kind.strategy.warnings?.(object, old, release) ?? []), ...(kind.ownSchema ? [] : templateWarnings(object, old))];
+  const own = kind.strategy.warnings?.(object, old, release) ?? [];
+  return rewordWarnings(release, [...own, ...(kind.ownSchema ? [] : templateWarnings(object, old))]);
 }
 
 /** Value of a selectable field of an object; undefined if the kind does not support it. */

@@ -30,12 +30,18 @@ export * from './patch/merge.ts';
 export * from './patch/strategic.ts';
 export * from './patch/apply.ts';
 export { recordUpdate, type FieldWrite } from './managed-fields.ts';
+export { typedErrors } from './typed-errors.ts';
+export { mergeTyped } from './typed-values.ts';
 export * from './jsonpath.ts';
 export {
+  CEL_PATCH_TYPES,
   CelError,
   celFormatted,
   celOptional,
   celText,
+  celToJson,
+  celTypeNameOf,
+  celTypeOf,
   compileCel,
   type CelExpression,
   type CelProgram,

@@ -44,11 +44,12 @@ export function featureMetric(release: Release): string {
   );
 }
 
+export const DEBUGGING_ONLY =
+  'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
+
 /** Returns the text of /flagz, or undefined if its gate is off. It lists only the flags that were given. */
 export function flagzText(component: string, release: Release, { entries }: Flags): string | undefined {
   if (!release.has('ComponentFlagz')) return undefined;
-  const warning =
-    'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
   const lines = entries.map(([name, value]) => `${name}=${value}\n`).sort();
-  return `\n${component} flags\n${warning}\n\n${lines.join('')}`;
+  return `\n${component} flags\n${DEBUGGING_ONLY}\n\n${lines.join('')}`;
 }

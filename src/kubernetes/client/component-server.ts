@@ -52,6 +52,7 @@ export interface ComponentServerOptions extends TrustedCas {
   /** The release whose feature gates /metrics lists. */
   readonly release?: Release;
   readonly flagz?: string | undefined;
+  readonly statusz?: (() => string) | undefined;
   /** Handlers for additional paths. */
   readonly handlers?: Readonly<Record<string, (request: IncomingRequest) => Promise<HttpAnswer>>>;
 }
@@ -163,7 +164,7 @@ export function listenFailureText(address: string | undefined, port: number, err
 
 /** Serves a component's port until the process ends. Rejects with NetworkError if the port is already in use. */
 export function serveComponent(options: ComponentServerOptions): Promise<Listener> {
-  const { network, telemetry, readinessChecks = {}, handlers = {}, reviewer, release, flagz } = options;
+  const { network, telemetry, readinessChecks = {}, handlers = {}, reviewer, release, flagz, statusz } = options;
   let trusted: TrustedCas = options;
   const handle = async (request: IncomingRequest): Promise<HttpAnswer> => {
     const [path = '/', query = ''] = request.path.split('?');
@@ -174,6 +175,7 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
     const refused = reviewer && (await delegatedRefusal(request, path, reviewer, telemetry, trusted));
     if (refused) return refused;
     if (path === '/flagz' && flagz) return plain(200, flagz);
+    if (path === '/statusz' && statusz) return plain(200, statusz());
     if (path === '/metrics')
       return {
         ...plain(200, telemetry.metrics.text() + (release ? featureMetric(release) : '')),

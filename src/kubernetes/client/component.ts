@@ -5,6 +5,7 @@
 import { exposeProcessMetrics, NetworkError, randomUid, type Process, type Telemetry, type Identity } from '#host';
 import { unusedFlagsWarning } from './component-flags.ts';
 import { configuredRelease, flagzText } from './component-gates.ts';
+import { statuszPage } from './statusz.ts';
 import { listenFailureText, servingIdentity, serveComponent } from './component-server.ts';
 import { explaining, readCaBundle } from './credential-files.ts';
 import { eventRecorder } from './event-recorder.ts';
@@ -111,6 +112,7 @@ async function serve(
     port,
     release,
     flagz: flagzText(component.name, release, flags),
+    statusz: statuszPage(component.name, release, process, ['/healthz', '/livez', '/metrics', '/readyz']),
     address,
     identity: checkpointedIdentity(process, () =>
       servingIdentity(

@@ -53,3 +53,4 @@ export { frontProxyRules, isFrontProxy, proxiedUser, type FrontProxyRules } from
 export { withRelativePaths } from './relative-paths.ts';
 export { signToken, webKeyOf } from './web-token.ts';
 export { rateLimitOf, throttling, type RateLimit } from './rate-limit.ts';
+export { statuszPage } from './statusz.ts';

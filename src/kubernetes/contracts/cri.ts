@@ -132,6 +132,11 @@ export interface UpdateContainerRequest {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
+/** `Runtime/UpdatePodSandboxResources`: new pod-level resources, and the annotations that record them. */
+export interface UpdatePodSandboxRequest extends Pick<PodSandboxConfig, 'sharedLimits' | 'sharedCpuRequestMillis' | 'annotations'> {
+  readonly podSandboxId: string;
+}
+
 /** Which processes a container sees: its own, its pod's, the machine's, or those of the container `targetId`. */
 export type PidMode = 'CONTAINER' | 'POD' | 'NODE' | 'TARGET';
 

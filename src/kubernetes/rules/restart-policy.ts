@@ -34,12 +34,15 @@ export interface RestartingStatus {
 export const restartPolicyOf = (pod: RestartingPod, container: Container): string =>
   container.restartPolicy ?? pod.spec?.restartPolicy ?? 'Always';
 
-export function restartsAfter(pod: RestartingPod, container: Container, exitCode: number): boolean {
-  const rule = container.restartPolicyRules?.find(
+/** Returns the action of the first rule that matches an exit code. */
+export const restartActionOf = (container: Container, exitCode: number): string | undefined =>
+  container.restartPolicyRules?.find(
     ({ exitCodes }) => exitCodes && (exitCodes.values ?? []).includes(exitCode) === (exitCodes.operator === 'In'),
-  );
+  )?.action;
+
+export function restartsAfter(pod: RestartingPod, container: Container, exitCode: number): boolean {
   const policy = restartPolicyOf(pod, container);
-  return rule?.action === 'Restart' || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
+  return restartActionOf(container, exitCode) !== undefined || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
 /** Whether a container has exited again and is waiting for a restart. Its status says `CrashLoopBackOff` for only part of that time. */

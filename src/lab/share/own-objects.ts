@@ -25,6 +25,7 @@ const ORDER = [
   '*',
   'LimitRange',
   'ResourceQuota',
+  'MutatingAdmissionPolicyBinding',
   'ValidatingAdmissionPolicyBinding',
   'MutatingWebhookConfiguration',
   'ValidatingWebhookConfiguration',

@@ -2,6 +2,7 @@
  * The CRI's sandbox methods. A pod sandbox consists of a shim, a pause container and, unless the pod uses the host's network, a network
  * namespace with its own IP address.
  */
+import type { cri } from '#contracts';
 import { RpcError, type Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { cgroupPathProblem, isForeignCgroup } from './cgroup-driver.ts';
@@ -210,6 +211,15 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     },
     unary: {
       'Runtime/RunPodSandbox': run,
+      'Runtime/UpdatePodSandboxResources': async ({ podSandboxId, annotations, ...resources }: cri.UpdatePodSandboxRequest) => {
+        const record = require(podSandboxId);
+        const config = { ...record.config, ...resources, annotations: { ...record.config.annotations, ...annotations } };
+        // The pause container has no limits of its own, and its update carries those of the pod's cgroup.
+        const unlimited = { cpuRequestMillis: 0, cpuLimitMillis: 0, memoryLimitBytes: 0 };
+        await shims.client(record)?.call('Task/Update', { containerId: podSandboxId, ...unlimited, ...podGroupOf(config) });
+        store.put({ ...require(podSandboxId), config });
+        return {};
+      },
       'Runtime/StopPodSandbox': async ({ podSandboxId }: PodSandboxReference) => {
         await stop(podSandboxId);
         return {};

@@ -11,6 +11,8 @@ export interface ProxyConfiguration {
   readonly kubeconfig: string;
   readonly rateLimit: RateLimit | undefined;
   readonly mode: ProxyMode;
+  /** Whether the configuration names no mode. */
+  readonly isModeDefaulted: boolean;
   /** The IPVS scheduler. */
   readonly scheduler: string;
   /** The pod CIDR, or empty if it isn't configured. */
@@ -105,6 +107,7 @@ function configurationOf(file: ConfigurationFile): ProxyConfiguration {
     kubeconfig: file.clientConnection?.kubeconfig ?? '',
     rateLimit: rateLimitOf(file.clientConnection?.qps, file.clientConnection?.burst, { qps: 5, burst: 10 }),
     mode,
+    isModeDefaulted: !file.mode,
     scheduler: file.ipvs?.scheduler || 'rr',
     clusterCidr: file.clusterCIDR ?? '',
     masqueradeAll: file[mode === 'nftables' ? mode : 'iptables']?.masqueradeAll === true,

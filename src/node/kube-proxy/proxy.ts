@@ -6,6 +6,7 @@ import type { Node } from '#api';
 import {
   configuredRelease,
   flagzText,
+  statuszPage,
   inClusterConfig,
   informerFactory,
   klogTelemetry,
@@ -36,6 +37,8 @@ import { planHealthChecks, serveHealthChecks } from './service-health.ts';
 import { syncRunner } from './sync-runner.ts';
 
 const OWNER = 'kube-proxy';
+const DEFAULT_MODE_WARNING =
+  "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you must explicitly specify 'mode: iptables' in the kube-proxy config file, or '--proxy-mode iptables' on the kube-proxy command line.";
 const IPVS_DEPRECATION = "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
 const SCHEDULERS: readonly string[] = ['rr', 'wrr', 'sh', 'mh'];
 const zoneOf = (node: Node | undefined): string | undefined => node?.metadata.labels?.['topology.kubernetes.io/zone'];
@@ -72,6 +75,11 @@ function healthAnswer(process: Process, health: Health, syncPeriodMs: number, wi
   };
 }
 
+function modeWarningOf({ mode, isModeDefaulted }: ProxyConfiguration, release: Release): { reason: string; message: string } | undefined {
+  if (mode === 'ipvs' && release.has('ipvsDeprecated')) return { reason: 'IPVSDeprecation', message: IPVS_DEPRECATION };
+  return isModeDefaulted && release.has('warnsOfDefaultProxyMode') ? { reason: 'KubeProxyDefaultMode', message: DEFAULT_MODE_WARNING } : undefined;
+}
+
 async function serve(
   process: Process,
   configuration: ProxyConfiguration,
@@ -94,7 +102,8 @@ async function serve(
   const { address, port } = splitHostPort(configuration.metricsBindAddress);
   const mode = (): Promise<HttpAnswer> =>
     Promise.resolve({ status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: configuration.mode });
-  await serveComponent({ network, telemetry, port, address, release, flagz, handlers: { '/proxyMode': mode } });
+  const statusz = statuszPage('kube-proxy', release, process, ['/healthz', '/metrics', '/proxyMode']);
+  await serveComponent({ network, telemetry, port, address, release, flagz, statusz, handlers: { '/proxyMode': mode } });
 }
 
 function syncMetrics(telemetry: Telemetry) {
@@ -229,11 +238,12 @@ export const kubeProxy: Program = async (started) => {
     const client = throttled(restClient({ network, clock, files, config, userAgent: userAgentOf('kube-proxy', release) }));
     telemetry.log('info', `Server info version="${release.version}"`);
     telemetry.log('info', `Using ${configuration.mode} Proxier`);
-    if (configuration.mode === 'ipvs' && release.has('ipvsDeprecated') && !process.checkpoint.isResumed) {
-      telemetry.log('error', `"${IPVS_DEPRECATION}"`);
+    const notice = modeWarningOf(configuration, release);
+    if (notice && !process.checkpoint.isResumed) {
+      telemetry.log('error', `"${notice.message}"`);
       const events = seriesEventRecorder({ client, clock, telemetry, component: 'kube-proxy', host: nodeName });
       const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } };
-      events.event(node, undefined, 'Warning', 'IPVSDeprecation', 'StartKubeProxy', IPVS_DEPRECATION);
+      events.event(node, undefined, 'Warning', notice.reason, 'StartKubeProxy', notice.message);
     }
     const onSync = Number(flags.get('v')) >= ENDPOINT_LOG_LEVEL ? endpointLog(telemetry) : undefined;
     const warning = unusedFlagsWarning(flags);

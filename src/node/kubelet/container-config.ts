@@ -5,7 +5,7 @@ import type { cri } from '#contracts';
 import type { Files } from '#host';
 import { initAndAppContainers } from '#rules';
 import { directoryName } from '#stdlib';
-import { cpuRequestOf, limitsOf, oomScoreAdjOf } from './container-resources.ts';
+import { cpuRequestOf, limitsOf, oomScoreAdjOf, sharedResourcesOf } from './container-resources.ts';
 import { podDirectory, type KubeletContext } from './context.ts';
 import {
   ANNOTATION_GRACE_PERIOD,
@@ -106,13 +106,12 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
     metadata: { name, namespace, uid, attempt },
     hostname: (pod.spec?.setHostnameAsFQDN && fqdnOf(pod, settings)) || hostnameOf(pod, settings),
     labels: { ...pod.metadata.labels, [LABEL_POD_NAME]: name, [LABEL_POD_NAMESPACE]: namespace, [LABEL_POD_UID]: uid },
-    annotations: { ...pod.metadata.annotations },
+    annotations: { ...pod.metadata.annotations, ...(pod.spec?.resources && { [ANNOTATION_RESOURCES]: resourcesText(pod.spec) }) },
     hostNetwork: pod.spec?.hostNetwork === true,
     ...(settings.cgroupDriver === 'cgroupfs' && { cgroupParent: `/kubepods/${QOS_CGROUPS[podQosClass(pod.spec)] ?? ''}pod${uid}` }),
     ...(portMappings.length && { portMappings }),
     ...(!limits.includes(0) && { memoryLimitBytes: limits.reduce((total, limit) => total + limit, 0) }),
-    ...(pod.spec?.resources?.limits && { sharedLimits: limitsOf(pod) }),
-    ...(pod.spec?.resources?.requests && { sharedCpuRequestMillis: milliValue(pod.spec.resources.requests['cpu'] ?? 0) }),
+    ...sharedResourcesOf(pod),
     qosClass: podQosClass(pod.spec),
     ...(sysctls?.length && { sysctls: Object.fromEntries(sysctls.map(({ name: key, value }) => [key, value])) }),
     ...dnsOf(pod, settings, files),

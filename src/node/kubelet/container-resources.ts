@@ -12,6 +12,12 @@ export function limitsOf({ spec }: Pod, container?: Container): cri.Limits {
   return { cpuLimitMillis: milliValue(cpu), memoryLimitBytes: quantityValue(memory) };
 }
 
+/** Returns the pod-level resources, which the pod's cgroup enforces. */
+export const sharedResourcesOf = (pod: Pod): Pick<cri.PodSandboxConfig, 'sharedLimits' | 'sharedCpuRequestMillis'> => ({
+  ...(pod.spec?.resources?.limits && { sharedLimits: limitsOf(pod) }),
+  ...(pod.spec?.resources?.requests && { sharedCpuRequestMillis: milliValue(pod.spec.resources.requests['cpu'] ?? 0) }),
+});
+
 const requestOf = ({ resources }: Container, name: string): string | number =>
   resources?.requests?.[name] ?? resources?.limits?.[name] ?? 0;
 

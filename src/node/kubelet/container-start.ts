@@ -31,6 +31,8 @@ export interface StartRequest {
   readonly failedPulls: ImageRequest['failedPulls'];
   /** Whether the kubelet has just stopped the container because a probe failed. */
   readonly hasFailedProbe: boolean;
+  /** The attempt number if the runtime has no earlier attempt. Default 0. */
+  readonly firstAttempt?: number;
 }
 
 /** Starts containers. Both methods resolve with the reason why the container is still waiting, or with undefined if it's running. */
@@ -92,7 +94,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
     if (last) lifecycle.requestRestart(last, request.hasFailedProbe ? (previous?.finishedAt ?? -Infinity) : last.finishedAt);
     if (lifecycle.state === 'back-off') return crashLoopBackOff(request, subject);
     if (lifecycle.state !== 'waiting' && lifecycle.state !== 'pull-back-off') return undefined;
-    const attempt = last ? last.metadata.attempt + 1 : 0;
+    const attempt = last ? last.metadata.attempt + 1 : (request.firstAttempt ?? 0);
     let containerId: string;
     try {
       const image = await images.ensure({ pod, container, subject, lifecycle, failedPulls });

@@ -36,6 +36,7 @@ export interface CriClient {
   startContainer(containerId: string): Promise<void>;
   stopContainer(containerId: string, timeoutSeconds: number): Promise<void>;
   updateContainer(request: cri.UpdateContainerRequest): Promise<void>;
+  updatePodSandbox(request: cri.UpdatePodSandboxRequest): Promise<void>;
   removeContainer(containerId: string): Promise<void>;
   execSync(
     containerId: string,
@@ -121,6 +122,7 @@ export function criClient(process: Process, port: number, endpoint: string): Cri
     stopContainer: (containerId, timeoutSeconds) =>
       call('StopContainer', { containerId, timeoutSeconds }, RUNTIME_TIMEOUT_MS + timeoutSeconds * 1000),
     updateContainer: (request) => call('UpdateContainerResources', request),
+    updatePodSandbox: (request) => call('UpdatePodSandboxResources', request),
     removeContainer: (containerId) => call('RemoveContainer', { containerId }),
     execSync: (containerId, command, timeoutSeconds, hook) =>
       call('ExecSync', { containerId, command, timeoutSeconds, hook }, RUNTIME_TIMEOUT_MS + timeoutSeconds * 1000),

@@ -33,7 +33,7 @@ import type { NodeFacts } from './field-values.ts';
 import { createNodeReporter, type NodeReporter } from './node-reporter.ts';
 import type { PodRecord } from './pod-record.ts';
 import { createLabLimits } from './lab-limits.ts';
-import { containerStatusesOf, finalPhase, finalStatusesOf, podStatusOf, suggestedPhase, type StatusInput } from './pod-status.ts';
+import { containerStatusesOf, finalPhase, finalStatusesOf, podStatusOf, restartsAll, suggestedPhase, type StatusInput } from './pod-status.ts';
 import { createPodSync } from './pod-sync.ts';
 import { createPodWorkers, type PodWorkers } from './pod-workers.ts';
 import { createProbes, type Probes } from './probes.ts';
@@ -126,6 +126,7 @@ function reporter({ context, probes, statuses }: Parts): (record: PodRecord, run
     const nowMs = context.process.clock.wallMs();
     const isStarted: StatusInput['isStarted'] = (container, status) => !container.startupProbe || probes.startup(status.id) === true;
     const input: StatusInput = {
+      release: context.settings.release,
       pod,
       rejected: lifecycle.failure,
       resize,
@@ -140,11 +141,9 @@ function reporter({ context, probes, statuses }: Parts): (record: PodRecord, run
       previous: { ...previous, qosClass: previous?.qosClass ?? podQosClass(pod.spec) },
     };
     const containers = isFinal ? finalStatusesOf(input) : containerStatusesOf(input);
-    const status = podStatusOf(
-      input,
-      containers,
-      lifecycle.advancePhase(isFinal ? finalPhase(containers) : suggestedPhase(pod, containers)),
-    );
+    // The containers that are killed to restart them all don't end the pod.
+    const phase = restartsAll(input) && previous?.phase ? previous.phase : suggestedPhase(pod, containers);
+    const status = podStatusOf(input, containers, lifecycle.advancePhase(isFinal ? finalPhase(containers) : phase));
     lifecycle.observeReadiness(status);
     statuses.set(uid, status);
   };
@@ -220,6 +219,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
     networkProblem: () => node.networkProblem(),
     facts,
     report,
+    statusOf: ({ metadata }) => statuses.get(metadata.uid!),
   });
   const workers: PodWorkers = createPodWorkers({
     context,

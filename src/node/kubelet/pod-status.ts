@@ -2,11 +2,13 @@
 import type { Container, ContainerState, ContainerStatus, Pod, PodCondition, PodStatus } from '#api';
 import { formatTime, SIMULATED_CONDITION } from '#apimachinery';
 import type { cri } from '#contracts';
+import type { Release } from '#releases';
 import { isSidecar, restartPolicyOf, restartsAfter } from '#rules';
 import type { RuntimePod } from './cri-client.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import { attemptsOf, isFinished } from './pod-actions.ts';
-import { appliedResources, type ResizeProblem } from './resize.ts';
+import { appliedResources, resourceStatusOf, type ResizeProblem } from './resize.ts';
+import { canRestartAll, isRestartingAll, restartingConditionOf, wasRemoved, withRemovedAttempts } from './restart-all.ts';
 import { simulatedConditionOf } from './simulated-containers.ts';
 
 export type PodPhase = NonNullable<PodStatus['phase']>;
@@ -18,6 +20,7 @@ export interface WaitingReason {
 }
 
 export interface StatusInput {
+  readonly release: Release;
   readonly pod: Pod;
   readonly runtime: RuntimePod | undefined;
   /** Why containers are waiting, by container name. */
@@ -131,9 +134,13 @@ export interface ContainerStatuses {
 /** Computes the status of each container from the runtime's latest attempt. */
 export function containerStatusesOf(input: StatusInput): ContainerStatuses {
   const { spec } = input.pod;
+  const statusOf = (container: Container, isInit: boolean): ContainerStatus => {
+    const status = containerStatusOf(input, container, isInit);
+    return canRestartAll(input.pod) ? withRemovedAttempts(status, input.previous) : status;
+  };
   return {
-    inits: (spec?.initContainers ?? []).map((container) => containerStatusOf(input, container, true)),
-    statuses: (spec?.containers ?? []).map((container) => containerStatusOf(input, container, false)),
+    inits: (spec?.initContainers ?? []).map((container) => statusOf(container, true)),
+    statuses: (spec?.containers ?? []).map((container) => statusOf(container, false)),
     ephemerals: ((spec?.ephemeralContainers ?? []) as readonly Container[]).map(ephemeralStatusOf(input)),
   };
 }
@@ -147,7 +154,7 @@ const willRestart = (pod: Pod, container: Container, { state, lastState }: Conta
 function phaseAlone(pod: Pod, container: Container, status: ContainerStatus): PodPhase {
   const { running, terminated: exit } = status.state ?? {};
   if (!running && !exit && !status.lastState?.terminated) return 'Pending';
-  if (running || willRestart(pod, container, status)) return 'Running';
+  if (running || (!exit && wasRemoved(status)) || willRestart(pod, container, status)) return 'Running';
   return exit?.exitCode === 0 ? 'Succeeded' : 'Failed';
 }
 
@@ -196,23 +203,35 @@ export function finalStatusesOf(input: StatusInput): ContainerStatuses {
 
 const nameList = (names: readonly string[]): string => `[${names.join(' ')}]`;
 
+type Draft = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
+
+function sandboxConditionOf({ runtime, release }: StatusInput): Draft {
+  const type = 'PodReadyToStartContainers';
+  if (runtime?.sandboxes.some(({ state }) => state === 'SANDBOX_READY')) return { type, status: 'True' };
+  if (!release.has('explainsMissingSandbox')) return { type, status: 'False' };
+  const message = runtime?.sandboxes.length ? 'pod sandbox is not ready' : 'no pod sandbox exists';
+  return { type, status: 'False', reason: 'PodSandboxNotReady', message };
+}
+
+/** Whether the kubelet is removing the pod's containers to restart them all. */
+export const restartsAll = ({ release, pod, runtime, previous }: Pick<StatusInput, 'release' | 'pod' | 'runtime' | 'previous'>): boolean =>
+  release.has('RestartAllContainersOnContainerExits') && !pod.metadata.deletionTimestamp && isRestartingAll(pod, runtime, previous);
+
 function conditionsOf(
-  pod: Pod,
+  input: StatusInput,
   phase: string,
   inits: readonly ContainerStatus[],
   statuses: readonly ContainerStatus[],
-  hasNetwork: boolean,
   nowText: string,
-  previous: PodStatus | undefined,
 ): PodCondition[] {
+  const { pod, previous, release } = input;
   const incomplete = inits.filter((status, at) => (isSidecar(pod.spec!.initContainers![at]!) ? !status.started : !status.ready));
   const unready = statuses.filter((status) => !status.ready);
   const sidecarUnready = inits.filter((status, at) => isSidecar(pod.spec!.initContainers![at]!) && !status.ready);
-  type Draft = { type: string; status: string; reason?: string; message?: string };
   const initialized: Draft =
     phase === 'Succeeded'
       ? { type: 'Initialized', status: 'True', reason: 'PodCompleted' }
-      : incomplete.length && !statuses.some((status) => status.containerID)
+      : incomplete.length && !statuses.some((status) => status.containerID || wasRemoved(status))
         ? {
             type: 'Initialized',
             status: 'False',
@@ -249,13 +268,14 @@ function conditionsOf(
     };
   }
   const drafts: Draft[] = [
-    { type: 'PodReadyToStartContainers', status: hasNetwork ? 'True' : 'False' },
+    sandboxConditionOf(input),
     initialized,
     ready,
     containersReady,
     { type: 'PodScheduled', status: 'True' },
   ];
-  const own = drafts.map((draft): PodCondition => {
+  if (release.has('RestartAllContainersOnContainerExits') && canRestartAll(pod)) drafts.push(restartingConditionOf(restartsAll(input), phase));
+  return drafts.map((draft): PodCondition => {
     const before = previous?.conditions?.find((condition) => condition.type === draft.type);
     const lastTransitionTime = before?.status === draft.status && before.lastTransitionTime ? before.lastTransitionTime : nowText;
     const { type, status, reason, message } = draft;
@@ -268,7 +288,6 @@ function conditionsOf(
       type,
     };
   });
-  return own;
 }
 
 /** The conditions that the kubelet owns. All others are preserved as they are in the API. */
@@ -325,7 +344,7 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
     conditions: [
       ...disruptionOf(input, nowText),
       ...resizeConditionOf(input, nowText),
-      ...conditionsOf(pod, phase, inits, statuses, sandbox !== undefined, nowText, previous),
+      ...conditionsOf(input, phase, inits, statuses, nowText),
       ...simulatedConditionOf(runtime, previous, nowText),
     ].map((condition) => Object.assign({}, condition, input.observed)),
     ...input.observed,
@@ -339,6 +358,7 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
     ...(podIp && { podIP: podIp, podIPs: [{ ip: podIp }] }),
     ...(previous?.qosClass && { qosClass: previous.qosClass }),
     ...(input.rejected ? { reason: input.rejected.reason } : previous?.reason ? { reason: previous.reason } : {}),
+    ...(input.release.has('InPlacePodLevelResourcesVerticalScaling') && !rejectedOnly && resourceStatusOf(pod, runtime, phase)),
     startTime: previous?.startTime ?? nowText,
   };
 }

@@ -2,7 +2,7 @@
  * Syncs one pod from its current runtime state to its spec, in the real kubelet's order. Each finished step sends an event to the pod's
  * state machine, and the next step runs only if the state has advanced.
  */
-import type { Pod } from '#api';
+import type { Pod, PodStatus } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { NO_DEVICES_NOTICE } from '#client';
 import { RpcError, type Span } from '#host';
@@ -12,14 +12,16 @@ import type { Rejection } from './eviction/thresholds.ts';
 import { removeContainerLog } from './container-logs.ts';
 import { createContainerStarter } from './container-start.ts';
 import { sandboxConfigOf } from './container-config.ts';
-import { cpuRequestOf, limitsOf } from './container-resources.ts';
+import { cpuRequestOf, limitsOf, sharedResourcesOf } from './container-resources.ts';
 import type { KubeletContext } from './context.ts';
 import { ANNOTATION_RESOURCES, LABEL_CONTAINER_NAME, rpcText, type RuntimePod } from './cri-client.ts';
 import type { NodeFacts } from './field-values.ts';
-import { newest, nextSandboxAttempt, planPod, type PodPlan } from './pod-actions.ts';
+import { attemptsOf, newest, nextSandboxAttempt, planPod, type PodPlan } from './pod-actions.ts';
 import { killContainer, killPod } from './pod-kill.ts';
 import type { PodLifecycle } from './pod-lifecycle.ts';
 import type { PodRecord } from './pod-record.ts';
+import { restartsAll } from './pod-status.ts';
+import { asksToRestartAll, firstAttemptOf } from './restart-all.ts';
 import type { Probes } from './probes.ts';
 import { planResize, resourcesText, type ResizePlan } from './resize.ts';
 import { MountError, type Volumes } from './volumes/index.ts';
@@ -39,6 +41,8 @@ export interface PodSyncOptions {
   /** Returns the runtime's message if the network isn't ready. */
   readonly networkProblem: () => string | undefined;
   readonly facts: (runtime: RuntimePod | undefined) => NodeFacts;
+  /** Returns the status that this kubelet last published for a pod. */
+  readonly statusOf: (pod: Pod) => PodStatus | undefined;
   /** Publishes the pod's current status in the middle of a sync. */
   readonly report: (record: PodRecord, runtime: RuntimePod | undefined) => void;
 }
@@ -146,6 +150,39 @@ async function createSandbox({ cri, recorder, settings, process }: KubeletContex
   }
 }
 
+/**
+ * Removes all of a pod's containers if a restart rule asks for that, and returns the runtime's pod afterwards. They get no grace period.
+ * Those that asked go last, so that a kubelet that is interrupted finds them again.
+ */
+async function restartAllIfAsked(
+  { context, report, statusOf }: PodSyncOptions,
+  record: PodRecord,
+  runtime: RuntimePod | undefined,
+): Promise<RuntimePod | undefined> {
+  const { pod } = record;
+  const { cri, process, settings } = context;
+  if (!runtime || !restartsAll({ release: settings.release, pod, runtime, previous: statusOf(pod) ?? pod.status })) return runtime;
+  report(record, runtime);
+  // There's no back-off, so a container that exits at once is slowed only by the time that a real kubelet takes to notice.
+  await process.clock.sleep(RELIST_MS);
+  const containers = initAndAppContainers(pod.spec)
+    .toReversed()
+    .toSorted((a, b) => Number(asksToRestartAll(runtime, a)) - Number(asksToRestartAll(runtime, b)));
+  for (const { name } of containers)
+    for (const status of attemptsOf(runtime, name).toReversed()) {
+      if (status.state === 'CONTAINER_RUNNING')
+        await killContainer(context, record, { status, message: 'killing', reason: '' }, 0, runtime.sandboxes[0]?.ip ?? '');
+      await cri.removeContainer(status.id);
+      removeContainerLog(process.files, pod, name, status.id, status.logPath);
+      removeTerminationMessage(process.files, pod.metadata.uid ?? '', status);
+    }
+  record.waiting.clear();
+  record.retries.clear();
+  const emptied = await cri.pod(pod.metadata.uid!);
+  report(record, emptied);
+  return emptied;
+}
+
 export function createPodSync(options: PodSyncOptions): PodSync {
   const { context, volumes, probes } = options;
   const { cri, recorder, settings } = context;
@@ -170,7 +207,8 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       if (retry) return void (retryMs = earlier(retryMs, Math.max(1, retry.dueMs - clock.monotonicMs())));
       const last = newest(runtime, container.name);
       const request = { pod, container, lifecycle, sandboxId, runtime, facts: options.facts(runtime), failedPulls };
-      const failure = await starter.start({ ...request, hasFailedProbe: Boolean(kill?.reason) });
+      const firstAttempt = firstAttemptOf(options.statusOf(pod) ?? pod.status, container.name);
+      const failure = await starter.start({ ...request, firstAttempt, hasFailedProbe: Boolean(kill?.reason) });
       hasRestarted ||= !kill && last?.podSandboxId === sandboxId && lifecycle.context.containerId !== last.id;
       if (!failure) return void record.waiting.delete(container.name);
       retryMs = earlier(retryMs, recordFailedStart(context, record, { container, failure, last, wasKilled: kill !== undefined }));
@@ -226,9 +264,15 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   /** Applies an in-place resize to the running containers. */
   const resized = async (record: PodRecord, runtime: RuntimePod | undefined): Promise<ResizePlan> => {
     const others = (): Pod[] => options.activePods().filter(({ metadata }) => metadata.uid !== record.pod.metadata.uid);
-    const plan = planResize(record.pod, runtime, others, options.facts(runtime).allocatable);
+    const plan = planResize(record.pod, runtime, others, options.facts(runtime).allocatable, settings.release);
     const before = record.resize;
     record.resize = plan.problem;
+    if (plan.updatesPod)
+      await cri.updatePodSandbox({
+        podSandboxId: runtime!.sandboxes[0]!.id,
+        ...sharedResourcesOf(plan.pod),
+        annotations: { [ANNOTATION_RESOURCES]: resourcesText(plan.pod.spec!) },
+      });
     for (const container of plan.toUpdate)
       await cri.updateContainer({
         containerId: newest(runtime, container.name)!.id,
@@ -307,6 +351,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       return prepareRetryMs;
     }
     if (context.process.checkpoint.isResumed) await resumeHooks(record, runtime);
+    runtime = await restartAllIfAsked(options, record, runtime);
     const resize = await resized(record, runtime);
     const plan = planPod(resize.pod, runtime, { probes, resized: resize.toRestart });
     const previous = runtime?.sandboxes[0];

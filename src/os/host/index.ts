@@ -85,7 +85,7 @@ export { forwardInput } from './terminal/remote.ts';
 export { BackgroundUsage, type Capacity } from './machine/background-usage.ts';
 export { LazyBody } from './network/lazy-body.ts';
 export { Cancellation } from './network/cancellation.ts';
-export { exposeProcessMetrics, startTimeMetric } from './machine/process-metrics.ts';
+export { exposeProcessMetrics, startTimeMetric, startTimeMs } from './machine/process-metrics.ts';
 export { createVerifyCache, whyUntrusted, type VerifyCache } from './network/handshake.ts';
 export { withUmask } from './storage/umask.ts';
 export type { FileAsRead } from '#host/contracts';

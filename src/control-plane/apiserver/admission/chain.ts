@@ -25,8 +25,10 @@ export interface AdmissionAttributes extends AdmissionRequest {
   readonly dryRun: boolean;
   /** The other options that the client sent, such as `fieldManager`. */
   readonly options?: object | undefined;
-  /** Whether the plugins are running a second time, because a webhook has changed the object. */
+  /** Whether the plugins are running a second time, because a policy or a webhook has changed the object. */
   readonly isReinvocation?: boolean;
+  /** Set by MutatingAdmissionPolicy: whether the second pass is still to come, and which policies run again in it. */
+  policyRun?: { readonly reinvocable: Set<string>; needsReinvocation: boolean };
   readonly nowMs: number;
   /** Texts for Warning headers. */
   readonly warnings: Set<string>;

@@ -15,6 +15,7 @@ import { denyServiceExternalIps } from './deny-service-external-ips.ts';
 import { extendedResourceToleration } from './extended-resource-toleration.ts';
 import { limitPodHardAntiAffinityTopology } from './limit-pod-hard-anti-affinity-topology.ts';
 import { limitRanger } from './limit-ranger.ts';
+import { mutatingAdmissionPolicyAdmission } from './mutating-admission-policy.ts';
 import { namespaceAutoProvision } from './namespace-auto-provision.ts';
 import { namespaceExists } from './namespace-exists.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
@@ -22,6 +23,7 @@ import { nodeRestriction } from './node-restriction.ts';
 import { persistentVolumeClaimResize } from './persistent-volume-claim-resize.ts';
 import { createAdmissionChain, type AdmissionPlugin } from './plugin.ts';
 import { podNodeSelector } from './pod-node-selector.ts';
+import { podResizeValidator } from './pod-resize.ts';
 import { podSecurity } from './pod-security.ts';
 import { podTopologyLabels } from './pod-topology-labels.ts';
 import { priorityAdmission } from './priority.ts';
@@ -59,6 +61,8 @@ const admissionPlugins: readonly AdmissionPlugin[] = Object.freeze([
   defaultIngressClass,
   denyServiceExternalIps,
   podTopologyLabels,
+  podResizeValidator,
+  mutatingAdmissionPolicyAdmission,
   mutatingWebhooks,
   validatingAdmissionPolicyAdmission,
   validatingWebhooks,
@@ -71,7 +75,7 @@ const withoutEffect: readonly string[] = Object.freeze([
   'ClusterTrustBundleAttest',
   'EventRateLimit',
   'ImagePolicyWebhook',
-  'MutatingAdmissionPolicy',
+  'NodeDeclaredFeatureValidator',
   'OwnerReferencesPermissionEnforcement',
   'PodTolerationRestriction',
 ]);

@@ -57,6 +57,11 @@ export function createAdmissionChain(plugins: readonly AdmissionPlugin[]): Admis
         decision.changes[plugin.name] = changesBetween(before, attributes.object);
         before = deepCopy(attributes.object);
       }
+      const { isReinvocation, policyRun } = attributes;
+      if (!policyRun?.needsReinvocation) return;
+      // The webhooks may have run the second pass already, for their own changes.
+      if (isReinvocation) policyRun.needsReinvocation = false;
+      else await this.admit({ ...attributes, isReinvocation: true }, core);
     },
     async validate(attributes, core) {
       for (const plugin of validating) {

@@ -1,15 +1,14 @@
 /** ValidatingAdmissionPolicy: checks writes against CEL rules. The binding decides whether a violation denies, warns or is audited. */
 import { kindByGroupKind, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
 import type { Core } from '../core.ts';
-import { isExempt } from '../dynamic-admission/matching.ts';
+import { isExempt, isReview } from '../dynamic-admission/matching.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 import { loadChecks } from '../load-checks.ts';
 
 const GROUP = 'admissionregistration.k8s.io';
-/** Policies don't apply to token and access reviews, although webhooks do. */
-const REVIEW_GROUPS: readonly string[] = ['authentication.k8s.io', 'authorization.k8s.io'];
 
-async function objectsOf<T>(core: Core, kindName: string): Promise<T[]> {
+/** Returns the policies or bindings of a kind, ordered by name. */
+export async function objectsOf<T>(core: Core, kindName: string): Promise<T[]> {
   const cache = core.caches.of(kindByGroupKind(GROUP, kindName)!);
   if (!cache.isSynced) await cache.start();
   if (cache.size === 0) return [];
@@ -21,7 +20,7 @@ export const validatingAdmissionPolicyAdmission: AdmissionPlugin = {
   isOnByDefault: true,
   seesConnections: true,
   async validate(attributes, core) {
-    if (isExempt(attributes) || REVIEW_GROUPS.includes(attributes.kind.group)) return;
+    if (isExempt(attributes) || isReview(attributes)) return;
     const bindings = await objectsOf<ValidatingAdmissionPolicyBinding>(core, 'ValidatingAdmissionPolicyBinding');
     if (bindings.length === 0) return;
     const policies = await objectsOf<ValidatingAdmissionPolicy>(core, 'ValidatingAdmissionPolicy');

@@ -1,7 +1,7 @@
 /** The default roles of the cluster components that get a certificate from kubeadm, and of the add-ons that every cluster has. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '#api';
 import { nodeRules } from './node-rules.ts';
-import { account, clusterBinding, clusterRole, namespacedBinding, namespacedRole, rule, since, user } from './policy.ts';
+import { account, clusterBinding, clusterRole, group, namespacedBinding, namespacedRole, rule, since, until, user } from './policy.ts';
 
 const read = 'get list watch';
 const events: PolicyRule = rule('create patch update', 'core events.k8s.io', 'events');
@@ -35,11 +35,9 @@ const schedulerRules: readonly PolicyRule[] = [
     rule('update', 'core', 'pods/finalizers'),
     rule(read, 'resource.k8s.io', 'resourceslices'),
   ),
-  ...since(
-    'rolesCoverBetaDeviceFeatures',
-    rule('create delete', 'resource.k8s.io', 'resourceclaims'),
-    rule('patch update', 'resource.k8s.io', 'resourceclaims/binding'),
-  ),
+  ...since('rolesCoverBetaDeviceFeatures', rule('create delete', 'resource.k8s.io', 'resourceclaims')),
+  ...since('rolesCoverTrustTaintsAndMigration', rule(read, 'resource.k8s.io', 'devicetaintrules')),
+  ...since('rolesCoverBetaDeviceFeatures', rule('patch update', 'resource.k8s.io', 'resourceclaims/binding')),
 ];
 
 const controllerManagerRules: readonly PolicyRule[] = [
@@ -66,8 +64,11 @@ export const componentRoles: readonly ClusterRole[] = Object.freeze([
       rule('get', 'resource.k8s.io', 'resourceclaims'),
       rule('deletecollection', 'resource.k8s.io', 'resourceslices'),
     ),
+    ...since('rolesCoverTrustTaintsAndMigration', rule(read, 'certificates.k8s.io', 'clustertrustbundles')),
     ...since('KubeletServiceAccountTokenForCredentialProviders', rule('get', 'core', 'serviceaccounts')),
+    ...since('rolesCoverTrustTaintsAndMigration', rule('create get list watch', 'certificates.k8s.io', 'podcertificaterequests')),
   ]),
+  ...since('rolesCoverTrustTaintsAndMigration', clusterRole('system:cluster-trust-bundle-discovery', [rule(read, 'certificates.k8s.io', 'clustertrustbundles')])),
   clusterRole('system:node-problem-detector', [rule('get', 'core', 'nodes'), rule('patch', 'core', 'nodes/status'), events]),
   clusterRole('system:node-proxier', [
     rule('list watch', 'core', 'endpoints services'),
@@ -122,6 +123,7 @@ export const componentRoles: readonly ClusterRole[] = Object.freeze([
 
 export const componentBindings: readonly ClusterRoleBinding[] = Object.freeze([
   clusterBinding('system:node', []),
+  ...since('rolesCoverTrustTaintsAndMigration', clusterBinding('system:cluster-trust-bundle-discovery', [group('system:serviceaccounts')])),
   clusterBinding('system:node-proxier', [user('system:kube-proxy')]),
   clusterBinding('system:kube-controller-manager', [user('system:kube-controller-manager')]),
   clusterBinding('system:kube-dns', [account('kube-system', 'kube-dns')]),
@@ -132,8 +134,7 @@ export const componentBindings: readonly ClusterRoleBinding[] = Object.freeze([
 const system = 'kube-system';
 const lockRole = (name: string, lock: string): Role =>
   namespacedRole(system, name, [
-    rule('watch', 'core', 'configmaps'),
-    rule('get update', 'core', 'configmaps', lock),
+    ...until('leaderRolesOmitConfigMaps', rule('watch', 'core', 'configmaps'), rule('get update', 'core', 'configmaps', lock)),
     ...['leases', 'leasecandidates'].map((resource) => rule('create get list update watch', 'coordination.k8s.io', resource)),
   ]);
 

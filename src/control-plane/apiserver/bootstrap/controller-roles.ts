@@ -1,7 +1,7 @@
 /** The roles of the controllers in kube-controller-manager, each bound to the controller's own service account in kube-system. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '#api';
 import type { Change } from '#releases';
-import { account, clusterBinding, clusterRole, rule, since } from './policy.ts';
+import { account, clusterBinding, clusterRole, rule, since, until } from './policy.ts';
 
 const read = 'get list watch';
 const manage = 'create delete get list patch update watch';
@@ -85,6 +85,7 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('patch update', 'core', 'pods/status'),
       ...['resourceclaims', 'resourceslices', 'deviceclasses'].map((resource) => rule(read, 'resource.k8s.io', resource)),
       events,
+      ...since('rolesCoverTrustTaintsAndMigration', rule('patch update', 'resource.k8s.io', 'devicetaintrules/status'), rule(read, 'resource.k8s.io', 'devicetaintrules')),
     ],
     'rolesCoverBetaDeviceFeatures',
   ],
@@ -146,7 +147,7 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('patch update', 'core', 'persistentvolumeclaims/status'),
       rule(read, 'core', 'persistentvolumeclaims'),
       events,
-      rule('get', 'core', 'services'),
+      ...until('volumeRolesOmitServices', rule('get', 'core', 'services')),
     ],
   ],
   ['generic-garbage-collector', [rule('delete get list patch update watch', '*', '*'), events]],
@@ -173,6 +174,15 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
     ],
   ],
   [
+    'kube-apiserver-serving-clustertrustbundle-publisher',
+    [
+      rule('attest', 'certificates.k8s.io', 'signers', 'kubernetes.io/kube-apiserver-serving'),
+      rule('create delete list update watch', 'certificates.k8s.io', 'clustertrustbundles'),
+      events,
+    ],
+    'rolesCoverTrustTaintsAndMigration',
+  ],
+  [
     'legacy-service-account-token-cleaner',
     [rule('get', 'core', 'configmaps', 'kube-apiserver-legacy-service-account-token-tracking'), rule('delete patch', 'core', 'secrets')],
   ],
@@ -191,6 +201,7 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('patch update', 'core', 'nodes/status'),
       rule('patch update', 'core', 'pods/status'),
       rule('delete get list watch', 'core', 'pods'),
+      ...since('nodeControllerReadsLeases', rule(read, 'coordination.k8s.io', 'leases')),
       events,
     ],
   ],
@@ -206,16 +217,17 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('list watch', 'core', 'nodes'),
       events,
       rule('watch', 'core', 'events'),
-      rule('get', 'core', 'services'),
+      ...until('volumeRolesOmitServices', rule('get', 'core', 'services')),
     ],
   ],
   ['pod-garbage-collector', [rule('delete list watch', 'core', 'pods'), rule(read, 'core', 'nodes'), rule('patch', 'core', 'pods/status')]],
+  ['podcertificaterequestcleaner', [rule('delete get list watch', 'certificates.k8s.io', 'podcertificaterequests')], 'rolesCoverTrustTaintsAndMigration'],
   ['pv-protection-controller', [rule('get list update watch', 'core', 'persistentvolumes'), events]],
   [
     'pvc-protection-controller',
     [
       rule('get list update watch', 'core', 'persistentvolumeclaims'),
-      ...since('PersistentVolumeClaimUnusedSinceTime', rule('update', 'core', 'persistentvolumeclaims/status')),
+      ...since('claimProtectionWritesStatus', rule('update', 'core', 'persistentvolumeclaims/status')),
       rule(read, 'core', 'pods'),
       events,
     ],
@@ -288,10 +300,21 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('create delete get patch update', 'core', 'pods'),
       rule(manage, 'apps', 'controllerrevisions'),
       rule('create get list watch', 'core', 'persistentvolumeclaims'),
-      events,
+      ...until('statefulSetRoleEndsWithEvents', events),
       rule('delete update', 'core', 'persistentvolumeclaims'),
       rule('update', 'core', 'pods/finalizers'),
+      ...since('statefulSetRoleEndsWithEvents', events),
     ],
+  ],
+  [
+    'storage-version-migrator-controller',
+    [
+      rule('list patch', '*', '*'),
+      rule('get', 'apiextensions.k8s.io', 'customresourcedefinitions'),
+      rule('patch', 'apiextensions.k8s.io', 'customresourcedefinitions/status'),
+      rule('update', 'storagemigration.k8s.io', 'storageversionmigrations/status'),
+    ],
+    'rolesCoverTrustTaintsAndMigration',
   ],
   ['ttl-after-finished-controller', [rule('delete get list watch', 'batch', 'jobs'), events]],
   ['ttl-controller', [rule('list patch update watch', 'core', 'nodes'), events]],

@@ -15,6 +15,9 @@ export function rule(verbs: string, groups: string, resources: string, names = '
 /** Marks rules or objects as existing only in Kubernetes releases that have `change`. `inRelease` filters by the mark. */
 export const since = <T extends object>(change: Change, ...entries: T[]): T[] => entries.map((entry) => ({ ...entry, since: change }));
 
+/** Marks rules as existing only in Kubernetes releases before `change`. */
+export const until = <T extends object>(change: Change, ...entries: T[]): T[] => entries.map((entry) => ({ ...entry, until: change }));
+
 /** Returns a rule's variants for the Kubernetes releases before and after `change`. */
 export const changedBy = (change: Change, make: (isNew: boolean) => PolicyRule): (PolicyRule & Availability)[] => [
   { ...make(false), until: change },

@@ -60,6 +60,23 @@ export function isSelected(core: Core, attributes: AdmissionAttributes, { namesp
   return isEmpty(objectSelector) || labelsMatch(objectSelector, object) || labelsMatch(objectSelector, old);
 }
 
+export type Constraints = Selectors & {
+  readonly resourceRules?: readonly ResourceRule[] | null;
+  readonly excludeResourceRules?: readonly ResourceRule[] | null;
+};
+
+/** Whether the constraints match a write. Empty rules match every resource. */
+export function matchesConstraints(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
+  if (!constraints) return true;
+  const { resourceRules, excludeResourceRules } = constraints;
+  if ((excludeResourceRules ?? []).some((rule) => matchesResourceRule(core, attributes, rule))) return false;
+  if (resourceRules?.length && !resourceRules.some((rule) => matchesResourceRule(core, attributes, rule))) return false;
+  return isSelected(core, attributes, constraints);
+}
+
+/** Whether a request is a token or access review, which is never stored. */
+export const isReview = ({ kind }: AdmissionAttributes): boolean => ['authentication.k8s.io', 'authorization.k8s.io'].includes(kind.group);
+
 /** Whether a write skips all policies and webhooks. Writes to admission configuration do, so that the administrator can't be locked out. */
 export const isExempt = ({ kind }: AdmissionAttributes): boolean => kind.group === 'admissionregistration.k8s.io';
 

@@ -2,25 +2,11 @@
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '#api';
 import { notFound, type StatusReason } from '#apimachinery';
 import type { Core } from '../core.ts';
-import { matchesResourceRule, isSelected, namespaceOf, type ResourceRule, type Selectors } from './matching.ts';
+import { matchesConstraints, namespaceOf, type Constraints } from './matching.ts';
 import { violationsOf } from './policy.ts';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 
 const codes: Readonly<Record<string, number>> = { Unauthorized: 401, Forbidden: 403, Invalid: 422, RequestEntityTooLarge: 413 };
-
-type Constraints = Selectors & {
-  readonly resourceRules?: readonly ResourceRule[] | null;
-  readonly excludeResourceRules?: readonly ResourceRule[] | null;
-};
-
-/** Whether the constraints match a write. Empty rules match every resource. */
-function matchesConstraints(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
-  if (!constraints) return true;
-  const { resourceRules, excludeResourceRules } = constraints;
-  if ((excludeResourceRules ?? []).some((rule) => matchesResourceRule(core, attributes, rule))) return false;
-  if (resourceRules?.length && !resourceRules.some((rule) => matchesResourceRule(core, attributes, rule))) return false;
-  return isSelected(core, attributes, constraints);
-}
 
 function denial(attributes: AdmissionAttributes, message: string, reason: string): Error {
   const error = refuse(attributes, message);

@@ -1,6 +1,7 @@
-/** Evaluates one ValidatingAdmissionPolicy and binding against a write. */
+/** Evaluates one ValidatingAdmissionPolicy and binding against a write. Mutating policies use the same variables and parameters. */
 import { apiVersionOf, storageKey, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
 import {
+  CEL_PATCH_TYPES,
   CelError,
   compileCel,
   formatGroupVersionKind,
@@ -20,13 +21,17 @@ export interface Violation {
   readonly reason: string;
 }
 
-const CEL_VARIABLES = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer'];
+/** A fault of the policy itself, and not of one of its bindings. */
+export class UnknownParamKindError extends CelError {}
+
+const CEL_VARIABLES = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer', CEL_PATCH_TYPES];
 /** Evaluates an expression with the variables of one write. */
 type Evaluate = (expression: string) => unknown;
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
+type ParamRef = NonNullable<ValidatingAdmissionPolicyBinding['spec']>['paramRef'];
 
 /** Returns the policy's `variables`, each evaluated lazily and at most once. */
-function variablesOf({ variables = [] }: Spec, evaluate: Evaluate): object {
+function variablesOf({ variables = [] }: Pick<Spec, 'variables'>, evaluate: Evaluate): object {
   const made = {};
   for (const { name, expression } of variables ?? []) {
     let value: unknown;
@@ -41,7 +46,7 @@ function variablesOf({ variables = [] }: Spec, evaluate: Evaluate): object {
   return made;
 }
 
-function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Spec, params: KubeObject | undefined, regexps: Regexps): Evaluate {
+export function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Pick<Spec, 'variables'>, params: KubeObject | undefined, regexps: Regexps): Evaluate {
   const values: Record<string, () => unknown> = {
     object: () => attributes.object ?? null,
     oldObject: () => attributes.old ?? null,
@@ -61,21 +66,23 @@ function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Spec, pa
 }
 
 /** Returns the binding's parameter objects, or undefined if the policy takes none. */
-async function paramsOf(
+async function findParams(
   core: Core,
   attributes: AdmissionAttributes,
-  spec: Spec,
-  binding: ValidatingAdmissionPolicyBinding,
+  { paramKind }: Pick<Spec, 'paramKind'>,
+  reference: ParamRef,
 ): Promise<KubeObject[] | undefined> {
-  const { paramKind } = spec;
-  const reference = binding.spec?.paramRef;
   if (!paramKind || !reference) return undefined;
   const kind = core.served.all.find((each) => each.kind === paramKind.kind && apiVersionOf(each) === paramKind.apiVersion);
   if (!kind)
-    throw new CelError(
+    throw new UnknownParamKindError(
       `failed to find resource referenced by paramKind: '${formatGroupVersionKind(paramKind.apiVersion ?? '', paramKind.kind ?? '')}'`,
     );
   const namespace = kind.scope === 'Namespaced' ? (reference.namespace ?? attributes.namespace) : '';
+  if (kind.scope === 'Namespaced' && !namespace)
+    throw new CelError('cannot use namespaced paramRef in policy binding that matches cluster-scoped resources');
+  if (kind.scope === 'Cluster' && reference.namespace)
+    throw new CelError('paramRef.namespace must not be provided for a cluster-scoped `paramKind`');
   if (reference.name) {
     const stored = await core.store.get(kind, storageKey(kind, reference.name, namespace));
     return stored ? [stored.object] : [];
@@ -87,6 +94,19 @@ async function paramsOf(
     .list(namespace ? { namespace } : {})
     .map(({ object }) => object as KubeObject)
     .filter(({ metadata }) => selector.matches(metadata.labels));
+}
+
+/** Returns the value of `params` for each evaluation of a policy. Throws CelError if the binding's parameters can't be used. */
+export async function paramsOf(
+  core: Core,
+  attributes: AdmissionAttributes,
+  spec: Pick<Spec, 'paramKind'>,
+  reference: ParamRef,
+): Promise<(KubeObject | undefined)[]> {
+  const params = await findParams(core, attributes, spec, reference);
+  if (params?.length === 0 && reference?.parameterNotFoundAction === 'Deny')
+    throw new CelError('no params found for policy binding with `Deny` parameterNotFoundAction');
+  return params ?? [undefined];
 }
 
 function runValidations(spec: Spec, evaluate: Evaluate): Violation[] {
@@ -130,12 +150,7 @@ export async function violationsOf(
   const spec = policy.spec ?? {};
   const regexps = await core.load(loadRegexps);
   try {
-    const params = await paramsOf(core, attributes, spec, binding);
-    if (params?.length === 0) {
-      if (binding.spec?.paramRef?.parameterNotFoundAction !== 'Deny') return [];
-      throw new CelError('no params found for policy binding with `Deny` parameterNotFoundAction');
-    }
-    return (params ?? [undefined]).flatMap((each) => {
+    return (await paramsOf(core, attributes, spec, binding.spec?.paramRef)).flatMap((each) => {
       const evaluate = evaluatorOf(core, attributes, spec, each, regexps);
       const applies = (spec.matchConditions ?? []).every(({ expression }) => evaluate(expression) === true);
       return applies ? runValidations(spec, evaluate) : [];

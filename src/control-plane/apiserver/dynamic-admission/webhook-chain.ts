@@ -16,7 +16,7 @@ import {
 import { errorMessage, type Regexps, loadRegexps } from '#stdlib';
 import type { Release } from '#releases';
 import type { Core } from '../core.ts';
-import { isExempt, matchesResourceRule, isSelected, requestOf, type ResourceRule, type Selectors } from './matching.ts';
+import { isExempt, isReview, matchesResourceRule, isSelected, requestOf, type ResourceRule, type Selectors } from './matching.ts';
 import { callWebhook, type WebhookAnswer } from './webhook-call.ts';
 import { countWebhookCall, type WebhookOutcome } from './webhook-metrics.ts';
 import { selectsStandIn } from '../proxy/service-resolver.ts';
@@ -50,7 +50,7 @@ function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, at
 }
 
 async function shouldCall(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): Promise<boolean> {
-  if (isExempt(attributes)) return false;
+  if (isExempt(attributes) || (isReview(attributes) && core.config.release.has('ExcludeAdmissionWebhookVirtualResources'))) return false;
   const rules = webhook.rules as ResourceRule[] | null | undefined;
   if (!rules?.some((rule) => matchesResourceRule(core, attributes, rule)) || !isSelected(core, attributes, webhook as Selectors))
     return false;
@@ -148,7 +148,7 @@ export async function runMutatingWebhooks(
     if (answer && applyWebhookPatch(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
     invoked.push(webhook);
   }
-  if (lastChange < 0) return;
+  if (lastChange < 0 && !attributes.policyRun?.needsReinvocation) return;
   // The built-in plugins run again, so that an injected sidecar gets its token and default limits.
   const before = deepCopy(attributes.object);
   await core.admission.admit({ ...attributes, isReinvocation: true }, core);

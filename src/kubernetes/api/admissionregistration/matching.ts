@@ -49,7 +49,7 @@ export function typeOfExpression(text: string, { names, types = {}, regexps }: C
   }
 }
 
-/** Compiles an expression. Its result must have one of the types `results`, if any are given. */
+/** Compiles an expression. Its result must have one of the types `results`, if any are given. A list's item type isn't checked. */
 export function validateExpression(
   at: FieldPath,
   text: string,
@@ -60,7 +60,7 @@ export function validateExpression(
     const program = compileCel(text, names, regexps);
     program.checkPatterns();
     const type = program.checkTypes({ object: DYN, oldObject: DYN, params: DYN, ...types });
-    if (!type || results.length === 0 || results.includes(type)) return [];
+    if (!type || results.length === 0 || results.some((result) => result.split('(')[0] === type)) return [];
     return [invalid(at, text, `must evaluate to ${results.length === 1 ? results[0] : `one of [${results.join(' ')}]`} but got ${type}`)];
   } catch (error) {
     if (error instanceof CelError) return [invalid(at, text, error.message)];

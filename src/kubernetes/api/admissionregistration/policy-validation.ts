@@ -97,8 +97,17 @@ function validateAuditAnnotations({ auditAnnotations }: Spec, policyName: string
   });
 }
 
-function validatePolicy({ metadata, spec: given }: ValidatingAdmissionPolicy, { regexps }: ValidationContext): FieldError[] {
-  const wanted = given ?? {};
+type SharedSpec = Pick<Spec, 'failurePolicy' | 'paramKind' | 'matchConstraints' | 'matchConditions' | 'variables'>;
+
+/**
+ * Validates the fields that validating and mutating policies share, and returns the scope of the policy's other expressions. `ruleErrors`
+ * are the caller's own errors about `matchConstraints`.
+ */
+export function validateSharedSpec(
+  wanted: SharedSpec,
+  { regexps }: ValidationContext,
+  ruleErrors: readonly FieldError[] = [],
+): { errors: FieldError[]; scope: CelScope } {
   const { paramKind, matchConstraints } = wanted;
   const scope = {
     names: ['object', 'oldObject', 'request', 'namespaceObject', 'authorizer', ...(paramKind ? ['params'] : [])],
@@ -116,9 +125,16 @@ function validatePolicy({ metadata, spec: given }: ValidatingAdmissionPolicy, { 
     ? { ...scope, names: [...scope.names, 'variables'], types: { variables: { field: (name: string) => declared.get(name) } } }
     : scope;
   errors.push(
+    ...ruleErrors,
     ...validateMatchConditions(wanted.matchConditions, spec.child('matchConditions'), scope),
     ...validateVariables(wanted, whole, declared),
   );
+  return { errors, scope: whole };
+}
+
+function validatePolicy({ metadata, spec: given }: ValidatingAdmissionPolicy, context: ValidationContext): FieldError[] {
+  const wanted = given ?? {};
+  const { errors, scope: whole } = validateSharedSpec(wanted, context);
   if (!wanted.validations?.length && !wanted.auditAnnotations?.length)
     for (const field of ['validations', 'auditAnnotations'])
       errors.push(required(spec.child(field), 'validations or auditAnnotations must contain at least one item'));
@@ -154,16 +170,20 @@ function validateActions(actions: readonly string[], at: FieldPath): FieldError[
   ];
 }
 
-function validatePolicyBinding({ spec: wanted }: ValidatingAdmissionPolicyBinding): FieldError[] {
-  const { policyName, paramRef, matchResources, validationActions } = wanted ?? {};
+/** Validates the fields that the bindings of validating and mutating policies share. */
+export function validateSharedBinding({ policyName, paramRef, matchResources }: Omit<BindingSpec, 'validationActions'> = {}): FieldError[] {
   const at = spec.child('policyName');
   return [
     ...(policyName ? isDns1123Subdomain(policyName).map((message) => invalid(at, policyName, message)) : [required(at)]),
     ...(paramRef ? validateParamRef(paramRef, spec.child('paramRef')) : []),
     ...(matchResources ? validateMatchResources(matchResources, spec.child('matchResources')) : []),
-    ...validateActions(validationActions ?? [], spec.child('validationActions')),
   ];
 }
+
+const validatePolicyBinding = ({ spec: wanted }: ValidatingAdmissionPolicyBinding): FieldError[] => [
+  ...validateSharedBinding(wanted),
+  ...validateActions(wanted?.validationActions ?? [], spec.child('validationActions')),
+];
 
 export const policyValidation: Validation<ValidatingAdmissionPolicy> = {
   validate: validatePolicy,

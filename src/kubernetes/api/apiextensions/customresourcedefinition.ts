@@ -54,7 +54,7 @@ function warningsOf(object: CustomResourceDefinition, old: CustomResourceDefinit
   const warnings = object.spec.conversion?.strategy === 'Webhook' ? ['spec.conversion: this lab calls no conversion webhooks'] : [];
   if (!release.has('warnsOfUnknownFormats')) return warnings;
   const [now = [], before = []] = [object, old].map((each) =>
-    each?.spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema as JsonSchema | undefined)),
+    each?.spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema as JsonSchema | undefined, release)),
   );
   return [
     ...warnings,

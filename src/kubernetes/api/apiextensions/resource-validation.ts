@@ -55,11 +55,10 @@ function validateFields(
   // Leave metadata out, because it has its own rules that a CRD's schema can't change.
   const { metadata, ...properties } = schema.properties ?? {};
   const [now, before] = [{ ...fieldsOf(object), metadata: {} }, old && { ...fieldsOf(old), metadata: {} }];
-  const checksFormats = release.has('checksNumberFormats');
-  if (!isStatus) return validateBySchema(now, { ...schema, properties }, regexps, before, checksFormats);
+  if (!isStatus) return validateBySchema(now, { ...schema, properties }, regexps, before, release);
   const status = valueAt(now, 'status');
   if (status === undefined || !properties['status']) return [];
-  return validateBySchema(status, properties['status'], regexps, before && valueAt(before, 'status'), checksFormats).map((error) => ({
+  return validateBySchema(status, properties['status'], regexps, before && valueAt(before, 'status'), release).map((error) => ({
     ...error,
     field: error.field === '<nil>' ? 'status' : `status.${error.field}`,
   }));

@@ -1,5 +1,6 @@
 // Checks the string formats in a CRD's schema (kube-openapi's strfmt). An unknown format accepts any string.
-import { maybeParseSchemaDuration } from '#apimachinery';
+import { maybeParseSchemaDuration, isDns1123Label, isDns1123Subdomain } from '#apimachinery';
+import type { Release } from '#releases';
 import { isUuid } from '#stdlib';
 import { isLegacyCidr, isLegacyIp } from '../address-rules.ts';
 import type { JsonSchema } from './json-schema.ts';
@@ -110,19 +111,25 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
   uuid5: (text) => isUuidOfVersion(text, '5'),
 };
 
-function checkOf(format: string): ((text: string) => boolean) | undefined {
+const NAME_CHECKS: ReadonlyMap<string, (text: string) => boolean> = new Map([
+  ['k8sshortname', (text: string) => isDns1123Label(text).length === 0],
+  ['k8slongname', (text: string) => isDns1123Subdomain(text).length === 0],
+]);
+
+function checkOf(format: string, release: Release | undefined): ((text: string) => boolean) | undefined {
   const name = format.replaceAll('-', '');
+  if (NAME_CHECKS.has(name) && release?.has('checksNameFormats')) return NAME_CHECKS.get(name);
   return Object.hasOwn(checks, name) ? checks[name] : undefined;
 }
 
-export function hasFormat(text: string, format: string): boolean {
-  return checkOf(format)?.(text) ?? true;
+export function hasFormat(text: string, format: string, release?: Release): boolean {
+  return checkOf(format, release)?.(text) ?? true;
 }
 
 /** Lists the formats of a schema's strings that Kubernetes doesn't know. */
-export function unknownFormats(schema: JsonSchema | boolean | undefined): string[] {
+export function unknownFormats(schema: JsonSchema | boolean | undefined, release?: Release): string[] {
   if (!schema || schema === true) return [];
   const { type, format = '', items, properties, additionalProperties } = schema;
-  const own = type === 'string' && format && !checkOf(format) ? [format] : [];
-  return [...own, ...[items, ...Object.values(properties ?? {}), additionalProperties].flatMap(unknownFormats)];
+  const own = type === 'string' && format && !checkOf(format, release) ? [format] : [];
+  return [...own, ...[items, ...Object.values(properties ?? {}), additionalProperties].flatMap((each) => unknownFormats(each, release))];
 }

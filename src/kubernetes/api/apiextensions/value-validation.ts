@@ -15,6 +15,7 @@ import {
   type FieldError,
   type Int64,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { isObject, PatternError, type Regexps } from '#stdlib';
 import { propertyOf, type JsonSchema } from './json-schema.ts';
 import { hasFormat } from './value-formats.ts';
@@ -26,7 +27,8 @@ interface Subject {
   readonly path: string;
   /** Undefined only if the schema has no pattern. */
   readonly regexps: Regexps | undefined;
-  readonly checksNumberFormats: boolean;
+  /** Decides which formats are checked. Without it, only those that every release checks. */
+  readonly release: Release | undefined;
 }
 
 const typeOf = (value: unknown): string => {
@@ -74,8 +76,8 @@ function textErrors(value: string, { path, regexps }: Subject, schema: JsonSchem
   return schema.pattern === undefined ? [] : patternErrors(value, path, schema.pattern, regexps!);
 }
 
-function formatErrors(value: string, { path }: Subject, { format }: JsonSchema): FieldError[] {
-  if (!format || hasFormat(value, format)) return [];
+function formatErrors(value: string, { path, release }: Subject, { format }: JsonSchema): FieldError[] {
+  if (!format || hasFormat(value, format, release)) return [];
   return [typeInvalid(fieldOf(path), value, `${inBody(path)} must be of type ${format}: ${formatBadValue(value)}`)];
 }
 
@@ -96,10 +98,10 @@ function rangeErrors(value: Int64, path: string, schema: JsonSchema): FieldError
     .map(([name]) => invalid('<nil>', '', `${name} value must be of type ${type} with format ${format} in ${path}`));
 }
 
-function numberErrors(value: Int64, { path, checksNumberFormats }: Subject, schema: JsonSchema): FieldError[] {
+function numberErrors(value: Int64, { path, release }: Subject, schema: JsonSchema): FieldError[] {
   const { minimum, maximum, exclusiveMinimum, exclusiveMaximum, multipleOf } = schema;
   const wrong = (detail: string): FieldError => invalid(fieldOf(path), value, `${inBody(path)} should be ${detail}`);
-  const errors = checksNumberFormats ? rangeErrors(value, path, schema) : [];
+  const errors = release?.has('checksNumberFormats') ? rangeErrors(value, path, schema) : [];
   if (multipleOf !== undefined && !isMultiple(value, multipleOf)) errors.push(wrong(`a multiple of ${multipleOf}`));
   if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
     errors.push(wrong(exclusiveMaximum ? `less than ${maximum}` : `less than or equal to ${maximum}`));
@@ -204,9 +206,9 @@ export function validateBySchema(
   schema: JsonSchema,
   regexps: Regexps | undefined,
   old?: unknown,
-  checksNumberFormats = false,
+  release?: Release,
 ): FieldError[] {
-  return check({ value, old, path: '', regexps, checksNumberFormats }, schema);
+  return check({ value, old, path: '', regexps, release }, schema);
 }
 
 function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldError[] {

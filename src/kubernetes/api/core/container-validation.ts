@@ -120,7 +120,8 @@ function validateLifecycle(container: Container, gracePeriodSeconds: number, at:
   return errors;
 }
 
-function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }: Container, at: FieldPath): FieldError[] {
+function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }: Container, { release }: PodContext, at: FieldPath): FieldError[] {
+  const actions = release.has('RestartAllContainersOnContainerExits') ? ['Restart', 'RestartAllContainers'] : ['Restart'];
   const errors = validateEnum(at.child('restartPolicy'), restartPolicy, ['Always', 'Never', 'OnFailure']);
   if (restartPolicy === undefined && rules.length > 0)
     errors.push(required(at.child('restartPolicy'), 'must specify restartPolicy when restart rules are used'));
@@ -128,7 +129,7 @@ function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }:
   if (rules.length > RESTART_RULES_MAX) errors.push(tooLong(list, RESTART_RULES_MAX));
   rules.forEach(({ action = '', exitCodes }, index) => {
     const field = list.index(index).child('exitCodes');
-    errors.push(...validateEnum(list.index(index).child('action'), action, ['Restart']));
+    errors.push(...validateEnum(list.index(index).child('action'), action, actions));
     if (!exitCodes) errors.push(required(field, 'must be specified'));
     else errors.push(...validateEnum(field.child('operator'), exitCodes.operator ?? '', ['In', 'NotIn']));
     if ((exitCodes?.values?.length ?? 0) > EXIT_CODES_MAX) errors.push(tooLong(field.child('values'), EXIT_CODES_MAX));
@@ -148,7 +149,7 @@ export function validateContainers(containers: readonly Container[], pod: PodCon
     names.add(container.name);
     errors.push(...validateLifecycle(container, pod.gracePeriodSeconds, field));
     errors.push(...validateProbes(container, pod.gracePeriodSeconds, field));
-    if (pod.release.has('ContainerRestartRules')) errors.push(...validateRestartRules(container, field));
+    if (pod.release.has('ContainerRestartRules')) errors.push(...validateRestartRules(container, pod, field));
     else if (container.restartPolicy !== undefined)
       errors.push(forbiddenField(field.child('restartPolicy'), 'may not be set for non-init containers'));
   });
@@ -168,13 +169,13 @@ export function validateInitContainers(
     const field = at.index(index);
     errors.push(...validateCommon(container, pod, field));
     if (container.restartPolicy !== undefined && pod.release.has('ContainerRestartRules'))
-      errors.push(...validateRestartRules(container, field));
+      errors.push(...validateRestartRules(container, pod, field));
     else if (container.restartPolicy !== undefined && container.restartPolicy !== 'Always')
       errors.push(notSupported(field.child('restartPolicy'), container.restartPolicy, ['Always']));
     if (names.has(container.name)) errors.push(duplicate(field.child('name'), container.name));
     names.add(container.name);
     if (isSidecar(container)) {
-      if (container.restartPolicyRules)
+      if (container.restartPolicyRules && !pod.release.has('RestartAllContainersOnContainerExits'))
         errors.push(
           forbiddenField(
             field.child('restartPolicyRules'),

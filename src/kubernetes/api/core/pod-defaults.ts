@@ -119,7 +119,7 @@ export function defaultPod(pod: Pod, release?: Release): void {
     requestsFromLimits(container);
     if (spec.hostNetwork) for (const port of container.ports ?? []) if (port.containerPort) port.hostPort ||= port.containerPort;
   }
-  if (!release || release.has('PodLevelResources')) defaultPodResources(spec);
+  if (!release || (release.has('PodLevelResources') && !release.has('PodLevelResourcesFixDefaulting'))) defaultPodResources(spec);
   defaultPodIps(pod.status);
   spec.enableServiceLinks ??= true;
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;

@@ -116,7 +116,7 @@ function validateHostnameOverride(spec: PodSpec, at: FieldPath): FieldError[] {
 /** Validates a pod's or a template's spec. `at` is "spec" or "spec.template.spec", and `podName` is undefined for a template. */
 export function validatePodSpec(spec: PodSpec, at: FieldPath, release: Release, podName?: string): FieldError[] {
   const { containers = [], initContainers = [], ephemeralContainers = [], restartPolicy } = spec;
-  const { errors, valid: volumes } = validateVolumes(spec.volumes ?? [], at.child('volumes'), podName);
+  const { errors, valid: volumes } = validateVolumes(spec.volumes ?? [], at.child('volumes'), release, podName);
   const pod = {
     volumes,
     restartPolicy,

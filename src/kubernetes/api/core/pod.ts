@@ -25,6 +25,7 @@ import { validatePod } from './pod-validation.ts';
 import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { ipFamilyOf, isLegacyIp } from '../address-rules.ts';
 import { resizeStrategy } from './pod-resize.ts';
+import { completePodResources } from './pod-resources.ts';
 import { syncAppArmor } from './pod-annotations.ts';
 import { validateClaimStatuses } from './resource-claim-validation.ts';
 
@@ -48,6 +49,7 @@ function mergeLabelKeys({ spec, metadata }: Pod, release: Release): void {
 function prepareForCreate(pod: Pod, context: StrategyContext): void {
   mergeLabelKeys(pod, context.release);
   syncAppArmor(pod, context);
+  completePodResources(pod.spec, context.release);
   pod.status = { phase: 'Pending', qosClass: podQosClass(pod.spec) };
   if (!pod.spec?.schedulingGates?.length) return;
   const message = 'Scheduling is blocked due to non-empty scheduling gates';

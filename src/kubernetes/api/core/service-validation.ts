@@ -28,7 +28,7 @@ type Spec = NonNullable<Service['spec']>;
 const at = path('spec');
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 const trafficPolicies = ['Cluster', 'Local'];
-const sourceRangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+export const sourceRangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const onlyForLoadBalancers = "may only be used when `type` is 'LoadBalancer'";
 const maxAffinitySeconds = 86_400;
 

@@ -13,6 +13,7 @@ import {
   type FieldPath,
   type ObjectMeta,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { validateEnum, validateFormat, validateRequired } from '../field-rules.ts';
 import type { Volume } from '../types.ts';
 import { validateFieldRef, validateResourceFieldRef } from './env-validation.ts';
@@ -177,14 +178,15 @@ function validateSource(volume: Volume, at: FieldPath): FieldError[] {
 }
 
 /** Validates a pod's volumes. Also returns the valid ones, which are the only ones that containers may mount. */
-export function validateVolumes(volumes: readonly Volume[], at: FieldPath, podName?: string): { errors: FieldError[]; valid: Volume[] } {
+export function validateVolumes(volumes: readonly Volume[], at: FieldPath, release: Release, podName?: string): { errors: FieldError[]; valid: Volume[] } {
   const errors: FieldError[] = [];
   const valid = new Map<string, Volume>();
+  // In older releases, a template may omit an image volume's reference.
+  const requiresReference = podName !== undefined || release.has('requiresImageVolumeReference');
   volumes.forEach((volume, index) => {
     const field = at.index(index);
     const own = [
-      // Require the image reference only in a pod. A template may omit it.
-      ...(podName !== undefined && sourceNames.find((name) => volume[name]) === 'image'
+      ...(requiresReference && sourceNames.find((name) => volume[name]) === 'image'
         ? validateRequired(field.child('image', 'reference'), volume.image?.reference)
         : []),
       ...validateSource(volume, field),

@@ -3,7 +3,7 @@ import { errorMessage, type Regexps } from '#stdlib';
 import { globalFunctions, methods } from './functions.ts';
 import { callWithPattern, takesPattern } from './patterns.ts';
 import { Double, type Expression } from './syntax.ts';
-import { CelError, compare, Duration, equals, fromJson, isMap, numberOf, Optional, Timestamp, unescapeField } from './values.ts';
+import { CelError, compare, Duration, equals, fromJson, isMap, numberOf, Optional, Timestamp, TYPE_NAME, unescapeField } from './values.ts';
 
 /** A missing key or index, which optional access turns into an empty optional. */
 class AbsentError extends CelError {}
@@ -117,7 +117,7 @@ class Evaluation {
       case 'list':
         return node.items.map((each) => this.value(each, variables));
       case 'map':
-        return Object.fromEntries(node.entries.map(([key, each]) => [String(this.value(key, variables)), this.value(each, variables)]));
+        return this.construct(node, variables);
       case 'field':
         return this.maybe(node.isOptional, () => selected(this.value(node.of, variables), node.name));
       case 'index':
@@ -127,6 +127,16 @@ class Evaluation {
       case 'call':
         return this.chargeForSize(this.call(node, variables));
     }
+  }
+
+  private construct({ entries, optionalEntries, typeName }: Extract<Expression, { type: 'map' }>, variables: Variables): object {
+    const pairs = entries.flatMap(([key, each], index): [string, unknown][] => {
+      const [name, value] = [String(this.value(key, variables)), this.value(each, variables)];
+      if (!optionalEntries.includes(index)) return [[name, value]];
+      if (!(value instanceof Optional)) throw new CelError(`cannot initialize optional entry '${name}' from non-optional value`);
+      return value.isPresent ? [[name, value.value]] : [];
+    });
+    return { ...Object.fromEntries(pairs), ...(typeName && { [TYPE_NAME]: typeName }) };
   }
 
   /** With `.?` or `[?`, a missing key or index gives an empty optional instead of an error. */

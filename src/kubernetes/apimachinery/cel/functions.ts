@@ -126,6 +126,7 @@ export const globalFunctions: Readonly<Record<string, CelFunction>> = Object.fre
   ...networkFunctions,
   ...urlFunctions,
   ...libraryFunctions,
+  'jsonpatch.escapeKey': (key: unknown) => stringOf(key).replaceAll('~', '~0').replaceAll('/', '~1'),
   type: typeOf,
   dyn: (value: unknown) => value,
   string: textOf,

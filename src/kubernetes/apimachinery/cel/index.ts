@@ -49,11 +49,18 @@ function checkPattern({ name, source, at }: LiteralPattern, regexps: Regexps, fa
   }
 }
 
+/** Declares what only a policy's mutations may use: the types `Object`, `Object.FIELD` and `JSONPatch`, and `jsonpatch.escapeKey`. */
+export const CEL_PATCH_TYPES = '{patch types}';
+
+const isDeclaredType = (name: string, known: readonly string[]): boolean =>
+  known.includes(CEL_PATCH_TYPES) && (name === 'JSONPatch' || name.split('.')[0] === 'Object');
+
 /** Checks that every name is declared, and collects the literal patterns. */
 function checkNames(node: Expression, known: readonly string[], fail: Fail, patterns: LiteralPattern[]): void {
   const visit = (each: Expression, names = known): void => checkNames(each, names, fail, patterns);
   const undeclared = (name: string, at: number): never => fail(at, `undeclared reference to '${name}' (in container '')`);
   if (node.type === 'name' && !known.includes(node.name)) undeclared(node.name, node.at);
+  if (node.type === 'map' && node.typeName && !isDeclaredType(node.typeName, known)) undeclared(node.typeName, node.at);
   if (node.type === 'list') node.items.forEach((each) => visit(each));
   if (node.type === 'map') node.entries.forEach(([key, value]) => [key, value].forEach((each) => visit(each)));
   if (node.type === 'operator') node.operands.forEach((each) => visit(each));
@@ -61,6 +68,7 @@ function checkNames(node: Expression, known: readonly string[], fail: Fail, patt
   if (node.type === 'index') visit(node.key);
   if (node.type !== 'call') return;
   const { name, of, parameters, at } = node;
+  if (name === 'jsonpatch.escapeKey' && !known.includes(CEL_PATCH_TYPES)) undeclared('jsonpatch', at - 'jsonpatch'.length);
   const isOptional = of?.type === 'name' && of.name === 'optional';
   if (of && !isOptional) visit(of);
   const isDeclared = known.includes(`${name}()`);
@@ -118,4 +126,5 @@ export function celFormatted(text: string, format: string | undefined): unknown 
 /** Converts a value as CEL's `string()` function does. Throws CelError for lists and maps. */
 export const celText = (value: unknown): string => textOf(value);
 
+export { toJson as celToJson, typeNameOf as celTypeNameOf, typeOf as celTypeOf } from './values.ts';
 export { CelError, type Expression as CelExpression, type CelType, type CelTypes, type Variables };

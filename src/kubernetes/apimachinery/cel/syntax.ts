@@ -5,7 +5,15 @@ export type Expression =
   | { readonly type: 'literal'; readonly value: unknown; readonly at: number }
   | { readonly type: 'name'; readonly name: string; readonly at: number }
   | { readonly type: 'list'; readonly items: readonly Expression[]; readonly at: number }
-  | { readonly type: 'map'; readonly entries: readonly (readonly [Expression, Expression])[]; readonly at: number }
+  | {
+      readonly type: 'map';
+      readonly entries: readonly (readonly [Expression, Expression])[];
+      /** The positions of the entries that are written `?key: value`, and are left out if their value is an empty optional. */
+      readonly optionalEntries: readonly number[];
+      /** The type of an object such as `Object.spec{replicas: 1}`, whose keys are its field names. */
+      readonly typeName?: string | undefined;
+      readonly at: number;
+    }
   | { readonly type: 'field'; readonly of: Expression; readonly name: string; readonly isOptional: boolean; readonly at: number }
   | { readonly type: 'index'; readonly of: Expression; readonly key: Expression; readonly isOptional: boolean; readonly at: number }
   | {
@@ -114,6 +122,14 @@ function checkTreeDepth(node: Expression, depth: number): void {
   for (const child of childrenOf(node)) checkTreeDepth(child, depth + 1);
 }
 
+/** Returns the text of a name such as `Object.spec`, or undefined for any other expression. */
+function qualifiedNameOf(node: Expression): string | undefined {
+  const parts: string[] = [];
+  let of = node;
+  for (; of.type === 'field' && !of.isOptional; of = of.of) parts.push(of.name);
+  return of.type === 'name' ? [of.name, ...parts.reverse()].join('.') : undefined;
+}
+
 class Parser {
   private next = 0;
   private depth = 0;
@@ -184,6 +200,8 @@ class Parser {
   private member(): Expression {
     let of = this.primary();
     for (;;) {
+      const typeName = this.token.text === '{' ? qualifiedNameOf(of) : undefined;
+      if (typeName) of = this.entries(this.take('{')!.at, typeName);
       const found = this.take('.', '.?', '[', '[?');
       if (!found) return of;
       const isOptional = found.text.endsWith('?');
@@ -214,15 +232,26 @@ class Parser {
     return items;
   }
 
-  private entries(): (readonly [Expression, Expression])[] {
+  private fieldName(): Expression {
+    const { kind, text, at } = this.token;
+    if (kind !== 'name') throw this.unexpected();
+    this.next++;
+    return { type: 'literal', value: text, at };
+  }
+
+  private entries(at: number, typeName?: string): Expression {
     const entries: (readonly [Expression, Expression])[] = [];
+    const optionalEntries: number[] = [];
     while (!this.take('}')) {
-      const key = this.expression();
+      if (this.take('?')) optionalEntries.push(entries.length);
+      const key = typeName ? this.fieldName() : this.expression();
+      // The compiler's errors about a field point at its colon.
+      const colonAt = this.token.at;
       this.expect(':');
-      entries.push([key, this.expression()]);
+      entries.push([typeName ? { ...key, at: colonAt } : key, this.expression()]);
       if (!this.take(',') && this.token.text !== '}') throw this.unexpected();
     }
-    return entries;
+    return { type: 'map', entries, optionalEntries, typeName, at };
   }
 
   private primary(): Expression {
@@ -244,7 +273,7 @@ class Parser {
       return inside;
     }
     if (text === '[') return { type: 'list', items: this.listUntil(']'), at };
-    if (text === '{') return { type: 'map', entries: this.entries(), at };
+    if (text === '{') return this.entries(at);
     this.next--;
     throw this.unexpected();
   }

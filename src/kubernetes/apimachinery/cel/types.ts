@@ -68,6 +68,12 @@ function callType({ name, of, parameters }: Extract<Expression, { type: 'call' }
   return { name: FUNCTION_RESULTS.get(name) };
 }
 
+function checkPatchFields(entries: readonly (readonly [Expression, Expression])[], fail: Fail): void {
+  for (const [key] of entries)
+    if (key.type === 'literal' && !['op', 'path', 'from', 'value'].includes(key.value as string))
+      fail(key.at, `undefined field '${key.value as string}'`);
+}
+
 /** Infers an expression's type as far as possible. Calls `fail` for an unknown field. */
 export function inferType(node: Expression, types: CelTypes, fail: Fail): CelType {
   const infer = (each: Expression): CelType => inferType(each, types, fail);
@@ -81,7 +87,8 @@ export function inferType(node: Expression, types: CelTypes, fail: Fail): CelTyp
       return { name: 'list' };
     case 'map':
       node.entries.flat().forEach(infer);
-      return { name: 'map' };
+      if (node.typeName === 'JSONPatch') checkPatchFields(node.entries, fail);
+      return { name: node.typeName ?? 'map' };
     case 'field': {
       const { name, field } = infer(node.of);
       if (SCALARS.includes(name)) fail(node.at, `type '${name!}' does not support field selection`);

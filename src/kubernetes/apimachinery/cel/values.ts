@@ -51,6 +51,11 @@ export const isMap = (value: unknown): value is CelMap =>
   !Array.isArray(value) &&
   (Object.getPrototypeOf(value) === Object.prototype || Object.getPrototypeOf(value) === null);
 
+/** The key under which an object such as `Object.spec{}` keeps the name of its type. */
+export const TYPE_NAME = Symbol('typeName');
+export const typeNameOf = (value: unknown): string | undefined =>
+  isMap(value) ? (Reflect.get(value, TYPE_NAME) as string | undefined) : undefined;
+
 /** Converts a JSON value for CEL, where a fractional number is a double. */
 export const fromJson = (value: unknown): unknown =>
   typeof value === 'number' && !Number.isInteger(value) ? new Double(value) : typeof value === 'bigint' ? Number(value) : value;
@@ -70,7 +75,7 @@ export function typeOf(value: unknown): string {
   if (value instanceof Network) return value.prefixLength === undefined ? 'net.IP' : 'net.CIDR';
   if (value instanceof Optional) return 'optional_type';
   if (typeof value === 'boolean') return 'bool';
-  return typeof value === 'number' ? 'int' : typeof value === 'string' ? 'string' : 'map';
+  return typeof value === 'number' ? 'int' : typeof value === 'string' ? 'string' : (typeNameOf(value) ?? 'map');
 }
 
 /** Returns -1, 0 or 1, or undefined if the values can't be ordered. */
@@ -118,4 +123,14 @@ export function stringOf(value: unknown): string {
 export function listOf(value: unknown): readonly unknown[] {
   if (!Array.isArray(value)) throw new CelError('no such overload');
   return value.map(fromJson);
+}
+
+/** Converts a value to JSON. Throws CelError for one that has no such form, such as a quantity. */
+export function toJson(value: unknown): unknown {
+  if (value === null || typeof value !== 'object') return value;
+  if (value instanceof Double) return value.value;
+  if (value instanceof Optional && value.isPresent) return toJson(value.value);
+  if (Array.isArray(value)) return value.map(toJson);
+  if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, toJson(each)]));
+  throw new CelError(`type conversion error from '${typeOf(value)}' to JSON`);
 }

@@ -35,9 +35,17 @@ export const API_CHANGES = {
   showsValueOfBrokenRule: '1.35',
   serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
+  rewordsResizeErrors: '1.35',
+  /** The CRD formats `k8s-short-name` and `k8s-long-name`. */
+  checksNameFormats: '1.35',
+  /** MutatingAdmissionPolicy is stable. Before, it needs a beta API version, which the lab doesn't serve. */
+  runsMutatingPolicies: '1.36',
+  refusesInfeasibleResizes: '1.36',
+  callsOldAddressesInvalid: '1.36',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
   definitionColumns: '1.37',
+  requiresImageVolumeReference: '1.37',
   /** Of several default StorageClasses, a list marks only the one that takes effect. */
   marksOneDefaultClass: '1.37',
   /** The kubelet and Pod Security allow net.ipv4.tcp_slow_start_after_idle and net.ipv4.tcp_notsent_lowat. */

@@ -25,4 +25,7 @@ export const COMPONENTS_CHANGES = {
   onDeleteCompletesUpdate: '1.37',
   preemptionNamesNode: '1.37',
   serviceSyncsFlagRemoved: '1.37',
+  /** A false PodReadyToStartContainers condition has a reason and a message. */
+  explainsMissingSandbox: '1.37',
+  warnsOfDefaultProxyMode: '1.37',
 } as const satisfies Changes;

@@ -10,4 +10,11 @@ export const SCHEMA_CHANGES = {
   rolesCoverEventsGroup: '1.35',
   /** DRADeviceTaints, DRAExtendedResource and DRAResourceClaimGranularStatusAuthorization add to the default roles. */
   rolesCoverBetaDeviceFeatures: '1.36',
+  leaderRolesOmitConfigMaps: '1.35',
+  statefulSetRoleEndsWithEvents: '1.35',
+  volumeRolesOmitServices: '1.36',
+  claimProtectionWritesStatus: '1.36',
+  nodeControllerReadsLeases: '1.37',
+  /** The default roles cover ClusterTrustBundle, PodCertificateRequest, DeviceTaintRule and StorageVersionMigration. */
+  rolesCoverTrustTaintsAndMigration: '1.37',
 } as const satisfies Changes;

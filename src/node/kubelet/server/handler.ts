@@ -1,4 +1,5 @@
 /** Answers the kubelet's API: logs, exec, attach, port-forward, pods, stats and metrics. The kubelet loads this at its first request. */
+import { statuszPage } from '#client';
 import type { Pod, PodStatus } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { type HttpAnswer, type HttpHandler, type IncomingRequest } from '#host';
@@ -16,6 +17,8 @@ import { logSourceOf } from './log-source.ts';
 import { readLog, type LogOptions } from './log-reader.ts';
 import { configz } from './configz.ts';
 import { text } from './text-answer.ts';
+
+const DEBUGGING_PATHS = ['/configz', '/healthz', '/metrics'];
 
 export interface KubeletServerOptions {
   readonly context: KubeletContext;
@@ -160,6 +163,8 @@ export function kubeletHandler(options: KubeletServerOptions): HttpHandler {
     // Take the last segment, because the API server may put the pod's UID between the pod and container names.
     const container = rest.at(-1) ?? '';
     if (verb === 'flagz' && context.settings.flagz) return text(200, context.settings.flagz);
+    const statusz = verb === 'statusz' && statuszPage('kubelet', context.settings.release, context.process, DEBUGGING_PATHS);
+    if (statusz) return text(200, statusz());
     switch (verb) {
       case 'healthz':
         return text(200, 'ok');

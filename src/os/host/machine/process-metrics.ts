@@ -2,10 +2,15 @@
 import { familyText } from './metrics.ts';
 import type { Process } from './process.ts';
 
-/** Formats the process's start time. It comes from the process table, so resuming a snapshot doesn't look like a restart. */
-export function startTimeMetric({ peers, kernel, pid, clock }: Process): string {
+/** Returns the process's start time. It comes from the process table, so resuming a snapshot doesn't look like a restart. */
+export function startTimeMs({ peers, kernel, pid, clock }: Process): number | undefined {
   const own = peers ? peers.processes().find((info) => info.pid === pid) : kernel?.process(pid);
-  const startedSeconds = own && Math.round((clock.wallMs() - clock.monotonicMs() + own.startedMs) / 10) / 100;
+  return own && clock.wallMs() - clock.monotonicMs() + own.startedMs;
+}
+
+export function startTimeMetric(process: Process): string {
+  const startedMs = startTimeMs(process);
+  const startedSeconds = startedMs && Math.round(startedMs / 10) / 100;
   return familyText('process_start_time_seconds', 'When this process started, as a Unix time.', [[startedSeconds]]);
 }
 

@@ -33,6 +33,7 @@ const autoscaler = (apiVersion: string, behavior?: object): ApiRequest =>
     spec: { maxReplicas: 2, scaleTargetRef: { apiVersion, kind: 'Deployment', name: 'web' }, behavior },
   });
 const limits = (memory: string): object => ({ resources: { limits: { cpu: '1', memory } } });
+const setup = (memory: string): object => ({ name: 'setup', image: 'busybox', ...limits(memory) });
 const claim = (volumeAttributesClassName: string): ApiRequest =>
   create(inNamespace('persistentvolumeclaims'), 'data', {
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, volumeAttributesClassName },
@@ -66,6 +67,7 @@ const NAMESPACES = {
 export const SETUP: readonly ApiRequest[] = [
   definition('shirts', 'Shirt', { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self < 5' }] }),
   definition('socks', 'Sock', { type: 'integer', format: 'int32' }),
+  definition('hats', 'Hat', { type: 'string', format: 'k8s-short-name' }),
   ...Object.entries(NAMESPACES).flatMap(([name, own]) => [
     create('/api/v1/namespaces', name, {}, own),
     create(inNamespace('serviceaccounts', name), 'default'),
@@ -73,6 +75,8 @@ export const SETUP: readonly ApiRequest[] = [
   create('/api/v1/nodes', 'one', {}, { 'topology.kubernetes.io/zone': 'east' }),
   create(PODS, 'sized', { spec: podSpec({}, { resources: { requests: { memory: '1Mi' }, limits: { memory: '2Gi' } } }) }),
   create(PODS, 'shared', { spec: podSpec(limits('1Gi')) }),
+  create(PODS, 'bound', { spec: podSpec({ nodeName: 'one', initContainers: [setup('1Gi')] }, { resources: { requests: { cpu: '1' } } }) }),
+  create(PODS, 'unbound', { spec: podSpec({ initContainers: [setup('1Gi')] }) }),
   ...suspendedJob('stopped', 0),
   ...suspendedJob('stopping', 1),
   ...quota('counted', 'limits.memory', '1Gi'),
@@ -105,6 +109,12 @@ const ingress = create(inNamespace('ingresses', 'plain', '/apis/networking.k8s.i
 });
 const sock = create('/apis/example.com/v1/socks', 'a', { apiVersion: 'example.com/v1', kind: 'Sock', size: 2 ** 31 });
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
+
+const hat = create('/apis/example.com/v1/hats', 'a', { apiVersion: 'example.com/v1', kind: 'Hat', size: 'a.b' });
+const restartAll = [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } }];
+const resize = (name: string, spec: object): ApiRequest => patch(`${PODS}/${name}/resize`, { spec });
+const role = (name: string): ApiRequest => ({ path: `${RBAC}/clusterroles/${name}` });
+const emptyImageVolume = create(inNamespace('podtemplates'), 'web', { template: { spec: podSpec(volume({ image: {} })) } });
 
 const statefulSet = (maxUnavailable: number | string): ApiRequest =>
   create(inNamespace('statefulsets', 'plain', '/apis/apps/v1'), 'web', {
@@ -189,6 +199,10 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
     ['PreferClose', service({ trafficDistribution: 'PreferClose' }), 'is deprecated'],
     ['label keys', pod({ nodeSelector: { 'a/b/c': 'd' } }), 'a valid label key must'],
     ["a broken rule's value", shirt, 'Invalid value: 7'],
+    ['the format k8s-short-name', hat, 'must be of type k8s-short-name'],
+    ['the format k8s-long-name', definition('caps', 'Cap', { type: 'string', format: 'k8s-long-name' }), /^201(?!.*unrecognized format)/s],
+    ['the error for a pod-level resize', resize('shared', {}), 'feature gate is disabled'],
+    ['no ConfigMap locks', { path: inNamespace('roles/system::leader-locking-kube-scheduler', 'kube-system', RBAC) }, /^200(?!.*configmaps)/s],
   ],
   '1.36': [
     ['the range of int32', sock, 'Checked value must be of type integer with format int32 in size'],
@@ -197,10 +211,24 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
     ["a digit starts a backend's name", ingress, /^201/],
     ["a suspended Job's resources", patch(`${JOBS}/stopped`, { spec: { template: resized } }), /^200/],
     ["a suspended Job's nodes", patch(`${JOBS}/stopped`, { spec: { template: { spec: { nodeSelector: labels } } } }), /^200/],
+    ['MutatingAdmissionPolicy', { path: '/apis/admissionregistration.k8s.io/v1' }, '"mutatingadmissionpolicybindings"'],
+    ['a strict address', pod({ hostAliases: [{ ip: '010.0.0.1' }] }), 'must not have leading 0s'],
+    ['the warning for an unchecked address', service({ type: 'LoadBalancer', loadBalancerIP: '010.0.0.1' }), 'is invalid: use'],
+    ['RestartAllContainers', pod({ initContainers: [{ ...sidecar, restartPolicyRules: restartAll }] }), /^201/],
+    ['a pod-level resize', resize('shared', limits('2Gi')), /^422.*QOS Class may not change/],
+    ['removing pod-level resources', resize('shared', { resources: null }), 'pod-level resources cannot be removed'],
+    ["an init container's resize", resize('unbound', { initContainers: [setup('2Gi')] }), /^200/],
+    ['an infeasible resize', resize('bound', { containers: [{ name: 'web', resources: { requests: { cpu: '2' } } }] }), /^403.*cpu, requested: 2000/],
+    ["a definition's observedGeneration", patch(`${DEFINITIONS}/hats.example.com/status`, { status: { observedGeneration: 1 } }), '"observedGeneration":1'],
+    ['the volume binder reads no Services', role('system:controller:persistent-volume-binder'), /^200(?!.*"services")/s],
     ['workloadRef is gone', pod({ workloadRef: { name: 'a', podGroup: 'b' } }), 'unknown field'],
     ['schedulingGroup is known and dropped', pod({ schedulingGroup: { podGroupName: 'a' } }), /^201(?!.*[".]schedulingGroup)/s],
   ],
   '1.37': [
+    ["a template's empty image volume", emptyImageVolume, 'image.reference: Required value'],
+    ['a default pod-level limit', pod({ resources: { requests: { cpu: '1', memory: '2Gi' } } }, limits('1Gi')), '"qosClass":"Guaranteed"'],
+    ['a role for trust bundles', role('system:cluster-trust-bundle-discovery'), /^200/],
+    ['the node controller reads Leases', role('system:controller:node-controller'), '"leases"'],
     ["a StatefulSet's default maxUnavailable", workload('statefulsets'), '"maxUnavailable":1'],
     ['a maxUnavailable of 0', statefulSet(0), 'maxUnavailable: Invalid value: 0: cannot be 0'],
     ['a maxUnavailable above 100%', statefulSet('101%'), 'must not be greater than 100%'],

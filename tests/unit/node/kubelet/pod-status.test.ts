@@ -1,4 +1,5 @@
 /** A pod's container statuses, phase and conditions, from its spec and its runtime state. */
+import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 import type { Pod, PodStatus } from '#api';
 import type { cri } from '#contracts';
@@ -25,6 +26,7 @@ const SIDECAR = { initContainers: [sidecarOf('init')] };
 const TWO = { containers: [containerOf('app'), containerOf('db')] };
 
 const inputOf = (pod: Pod, instances: Instances, more: Partial<StatusInput> = {}): StatusInput => ({
+  release: releaseNamed('1.35'),
   pod,
   runtime: runtimeOf(instances),
   waiting: new Map(),

@@ -28,6 +28,7 @@ function setUp(pod: Pod, options: Partial<PodSyncOptions> = {}, bench: PodBench 
     activePods: () => [record.pod],
     networkProblem: () => undefined,
     facts: () => FACTS,
+    statusOf: () => undefined,
     report({ pod, lifecycle, waiting }, runtime) {
       lifecycle.observe(pod, runtime);
       const input = { pod, runtime, waiting, isReady: () => true, isStarted: () => true, terminationMessage: () => '' };

@@ -1,4 +1,5 @@
 /** What a pod takes on its node, and the plan for an in-place resize. */
+import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '#api';
 import { podRequest } from '#rules';
@@ -20,7 +21,7 @@ it.each<[string, object, number]>([
 describe('a resize', () => {
   const applied = { annotations: { 'io.kubernetes.container.resources': resourcesText(containerOf('app', cpu('1'))) } };
   const plan = (pod: Pod, others: Pod[] = [], latest = running('app', applied)) =>
-    planResize(pod, runtimeOf([latest]), () => others, FACTS.allocatable);
+    planResize(pod, runtimeOf([latest]), () => others, FACTS.allocatable, releaseNamed('1.35'));
 
   it.each([
     ["its resources haven't changed", '1', running('app', applied)],

@@ -19,9 +19,9 @@ it("runs the default plugins in kube-apiserver's order", () => {
   expect(admissionFor(configWith([]))).toMatchObject({
     mutating:
       names(`NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition Priority DefaultTolerationSeconds DefaultStorageClass
-      StorageObjectInUseProtection RuntimeClass DefaultIngressClass PodTopologyLabels MutatingAdmissionWebhook`),
+      StorageObjectInUseProtection RuntimeClass DefaultIngressClass PodTopologyLabels MutatingAdmissionPolicy MutatingAdmissionWebhook`),
     validating: names(`LimitRanger ServiceAccount PodSecurity Priority PersistentVolumeClaimResize RuntimeClass CertificateApproval
-      CertificateSigning CertificateSubjectRestriction ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`),
+      CertificateSigning CertificateSubjectRestriction PodResizeValidator ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`),
   });
 });
 
