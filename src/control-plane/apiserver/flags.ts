@@ -205,7 +205,7 @@ async function readAudit(process: Process, flags: Flags): Promise<Auditor | unde
     throw new Error(`loading audit policy file: ${errorMessage(error)}`, { cause: error });
   }
   const sizes = { maxSizeMb: flags.number('audit-log-maxsize', 0), maxBackups: flags.number('audit-log-maxbackup', 0) };
-  return path ? createAuditor(policy, () => clock.wallMs(), auditLog(process, path, sizes)) : undefined;
+  return path ? createAuditor(policy, () => clock.wallMs(), auditLog(process, path, sizes), releaseOf(process)) : undefined;
 }
 
 async function readEncryption({ files, random, load }: Process, flags: Flags): Promise<ServerSettings['encryption']> {

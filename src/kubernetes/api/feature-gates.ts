@@ -1,5 +1,5 @@
 // Drops the fields whose feature gates are off by default in a release. As in Kubernetes, this happens after admission and without
-// a warning, and it leaves the claim templates of StatefulSets and ephemeral volumes alone. An object that already uses a feature keeps
+// a warning (unless the real release has the feature), and it leaves the claim templates of StatefulSets and ephemeral volumes alone. An object that already uses a feature keeps
 // it, because a newer API server may have stored it during an upgrade.
 import type { KubeObject } from '#apimachinery';
 import type { Change, Release } from '#releases';
@@ -9,6 +9,13 @@ import type * as types from './types.ts';
 
 /** Marks a field whose feature gate is off in every release, or whose feature the lab lacks. */
 const OFF = undefined;
+
+/** The `OFF` fields of a spec that a real cluster acts on, each with the change that turns it on. Dropping one then causes a warning. */
+const UNSIMULATED_FIELDS: ReadonlyMap<PropertyKey, Change> = new Map([
+  ['clusterTrustBundle', 'projectsCertificates'],
+  ['podCertificate', 'projectsCertificates'],
+  ['preventPodSchedulingIfMissing', 'schedulerRequiresDrivers'],
+]);
 
 /**
  * Drops `holder[field]` if its feature gate is off, and returns whether it did. If `since` is given, only releases with that change drop
@@ -161,8 +168,20 @@ export function dropDisabledPodFields(spec: types.PodSpec | undefined, release: 
 }
 
 /** Drops the disabled fields of an object of a built-in kind, in place. */
-export function dropDisabledFields(kindName: string, object: KubeObject, release: Release, old?: KubeObject): void {
+export function dropDisabledFields(
+  kindName: string,
+  object: KubeObject,
+  release: Release,
+  old?: KubeObject,
+  warn?: (text: string) => void,
+): void {
   let used: Set<Change> | undefined;
   const isOn = (gate: Change): boolean => release.has(gate) || (old !== undefined && (used ??= gatesUsedBy(kindName, old)).has(gate));
-  dropByKind[kindName]?.(object as never, dropUnless(isOn));
+  const drop = dropUnless(isOn);
+  dropByKind[kindName]?.(object as never, (gate, holder, field, since) => {
+    if (!drop(gate, holder, field, since)) return false;
+    const change = UNSIMULATED_FIELDS.get(field);
+    if (change && release.has(change)) warn?.(`the lab doesn't simulate ${String(field)}, so it has dropped that field`);
+    return true;
+  });
 }

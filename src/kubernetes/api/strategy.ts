@@ -45,7 +45,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
 }
 
 function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, undefined, context.warn);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
   return rewordFor(context.release, [
@@ -97,7 +97,7 @@ function checkUpdate<T extends KubeObject>(
   const { strategy } = subresource ?? {};
   // A pod's status update gets the stored spec back, so only its status needs checking.
   const gated = kind.kind === 'Pod' && subresource?.name === 'status' ? { ...object, spec: undefined } : object;
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old, context.warn);
   if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);

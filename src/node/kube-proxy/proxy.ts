@@ -77,7 +77,9 @@ function healthAnswer(process: Process, health: Health, syncPeriodMs: number, wi
 
 function modeWarningOf({ mode, isModeDefaulted }: ProxyConfiguration, release: Release): { reason: string; message: string } | undefined {
   if (mode === 'ipvs' && release.has('ipvsDeprecated')) return { reason: 'IPVSDeprecation', message: IPVS_DEPRECATION };
-  return isModeDefaulted && release.has('warnsOfDefaultProxyMode') ? { reason: 'KubeProxyDefaultMode', message: DEFAULT_MODE_WARNING } : undefined;
+  return isModeDefaulted && release.has('warnsOfDefaultProxyMode')
+    ? { reason: 'KubeProxyDefaultMode', message: DEFAULT_MODE_WARNING }
+    : undefined;
 }
 
 async function serve(

@@ -1,6 +1,5 @@
 /** Builds the CRI configuration of a pod's sandbox and containers from its spec: DNS, environment, command, mounts and resources. */
 import { podQosClass, type Container, type Pod, type VolumeMount } from '#api';
-import { milliValue } from '#apimachinery';
 import type { cri } from '#contracts';
 import type { Files } from '#host';
 import { initAndAppContainers } from '#rules';

@@ -33,7 +33,15 @@ import type { NodeFacts } from './field-values.ts';
 import { createNodeReporter, type NodeReporter } from './node-reporter.ts';
 import type { PodRecord } from './pod-record.ts';
 import { createLabLimits } from './lab-limits.ts';
-import { containerStatusesOf, finalPhase, finalStatusesOf, podStatusOf, restartsAll, suggestedPhase, type StatusInput } from './pod-status.ts';
+import {
+  containerStatusesOf,
+  finalPhase,
+  finalStatusesOf,
+  podStatusOf,
+  restartsAll,
+  suggestedPhase,
+  type StatusInput,
+} from './pod-status.ts';
 import { createPodSync } from './pod-sync.ts';
 import { createPodWorkers, type PodWorkers } from './pod-workers.ts';
 import { createProbes, type Probes } from './probes.ts';

@@ -267,14 +267,9 @@ function conditionsOf(
       message: gates.join(', '),
     };
   }
-  const drafts: Draft[] = [
-    sandboxConditionOf(input),
-    initialized,
-    ready,
-    containersReady,
-    { type: 'PodScheduled', status: 'True' },
-  ];
-  if (release.has('RestartAllContainersOnContainerExits') && canRestartAll(pod)) drafts.push(restartingConditionOf(restartsAll(input), phase));
+  const drafts: Draft[] = [sandboxConditionOf(input), initialized, ready, containersReady, { type: 'PodScheduled', status: 'True' }];
+  if (release.has('RestartAllContainersOnContainerExits') && canRestartAll(pod))
+    drafts.push(restartingConditionOf(restartsAll(input), phase));
   return drafts.map((draft): PodCondition => {
     const before = previous?.conditions?.find((condition) => condition.type === draft.type);
     const lastTransitionTime = before?.status === draft.status && before.lastTransitionTime ? before.lastTransitionTime : nowText;

@@ -66,7 +66,11 @@ function asApplied(pod: Pod, runtime: RuntimePod | undefined): Pod {
  * Returns the totals for a pod's status. Once the pod runs, they describe its cgroup, which has only CPU and memory, and a limit only if the
  * pod or each container has one.
  */
-export function resourceStatusOf(pod: Pod, runtime: RuntimePod | undefined, phase: string): Pick<PodStatus, 'resources' | 'allocatedResources'> {
+export function resourceStatusOf(
+  pod: Pod,
+  runtime: RuntimePod | undefined,
+  phase: string,
+): Pick<PodStatus, 'resources' | 'allocatedResources'> {
   const { spec } = asApplied(pod, runtime);
   const totals = (side: 'limits' | 'requests', isShown: (name: string) => boolean): Record<string, string> | undefined => {
     const amounts = Object.entries(podTotals(spec, side)).filter(([name]) => isShown(name));
@@ -74,7 +78,8 @@ export function resourceStatusOf(pod: Pod, runtime: RuntimePod | undefined, phas
   };
   const isInCgroup = (name: string): boolean => name === 'cpu' || name === 'memory';
   const isLimited = (name: string): boolean =>
-    spec!.resources?.limits?.[name] !== undefined || initAndAppContainers(spec).every((each) => each.resources?.limits?.[name] !== undefined);
+    spec!.resources?.limits?.[name] !== undefined ||
+    initAndAppContainers(spec).every((each) => each.resources?.limits?.[name] !== undefined);
   const allocatedResources = totals('requests', () => true);
   const requests = phase === 'Running' ? totals('requests', isInCgroup) : allocatedResources;
   const limits = totals('limits', (name) => phase !== 'Running' || (isInCgroup(name) && isLimited(name)));

@@ -55,7 +55,8 @@ export function withRemovedAttempts(status: ContainerStatus, previous: PodStatus
 
 export function restartingConditionOf(isRestarting: boolean, phase: string): Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'> {
   const type = RESTARTING_CONDITION;
-  if (phase === 'Succeeded' || phase === 'Failed') return { type, status: 'False', reason: phase === 'Failed' ? 'PodFailed' : 'PodCompleted' };
+  if (phase === 'Succeeded' || phase === 'Failed')
+    return { type, status: 'False', reason: phase === 'Failed' ? 'PodFailed' : 'PodCompleted' };
   if (!isRestarting) return { type, status: 'False' };
   return { type, status: 'True', reason: 'RestartAllContainersStarted', message: 'container exited with restart policy rule' };
 }

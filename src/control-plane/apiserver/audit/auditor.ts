@@ -1,4 +1,5 @@
 /** Builds audit events (apiserver pkg/audit). Unlike a real server, it writes RequestReceived only once the response is ready. */
+import type { Release } from '#releases';
 import { formatJson, formatMicroTime, parseJson, type KubeObject, type Status } from '#apimachinery';
 import { header, LazyBody, type BodyChunk, type HttpAnswer, type IncomingRequest } from '#host';
 import type { User } from '../authentication/user.ts';
@@ -73,7 +74,7 @@ function withoutManagedFields(object: unknown): unknown {
   return { ...rest, ...(metadata && { metadata: kept }), ...(items && { items: items.map(withoutManagedFields) }) };
 }
 
-export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (line: string) => void): Auditor {
+export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (line: string) => void, release?: Release): Auditor {
   const reaches = ({ level }: AuditSettings, least: AuditLevel): boolean => auditLevels.indexOf(level) >= auditLevels.indexOf(least);
   return (request) => {
     let sentText: string | undefined;
@@ -82,7 +83,7 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
     const recordingRequest: IncomingRequest = { method, path, headers, peer, signal, text, chunks: () => request.chunks() };
     const finish = (answer: HttpAnswer, facts: AuditFacts): HttpAnswer => {
       const { info, auditId, receivedMs, user, impersonated, decision } = facts;
-      const settings = auditSettingsFor(policy, info, user);
+      const settings = auditSettingsFor(policy, info, user, release);
       if (settings.level === 'None') return answer;
       const sent = jsonOf(sentText);
       const answered = jsonOf(answer.body instanceof LazyBody && reaches(settings, 'RequestResponse') ? answer.body.read() : answer.body);

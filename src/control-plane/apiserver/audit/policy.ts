@@ -1,4 +1,5 @@
 /** The audit.k8s.io/v1 Policy in --audit-policy-file. The first rule that matches a request sets its audit level. */
+import type { Release } from '#releases';
 import { notSupported, path, type FieldError } from '#apimachinery';
 import { readYaml } from '#stdlib/yaml';
 import type { User } from '../authentication/user.ts';
@@ -64,7 +65,7 @@ function isResource(wanted: string, { resource, subresource }: RequestInfo): boo
   return ['*', whole, `*/${subresource}`, `${resource}/*`].includes(wanted);
 }
 
-function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined): boolean {
+function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined, release: Release | undefined): boolean {
   const { users, userGroups, verbs, namespaces, resources, nonResourceURLs } = rule;
   if (!isEmptyOrIncludes(users, user?.name ?? '') || !isEmptyOrIncludes(verbs, info.verb)) return false;
   if (userGroups?.length && !user?.groups.some((group) => userGroups.includes(group))) return false;
@@ -73,7 +74,7 @@ function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined): boo
     if (!resources?.length) return true;
     return resources.some(
       ({ group = '', resources: wanted, resourceNames }) =>
-        group === info.group &&
+        (group === info.group || (group === '*' && release?.has('auditsAnyGroup'))) &&
         (!wanted?.length || (isEmptyOrIncludes(resourceNames, info.name) && wanted.some((each) => isResource(each, info)))),
     );
   }
@@ -83,8 +84,8 @@ function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined): boo
   );
 }
 
-export function auditSettingsFor(policy: AuditPolicy, info: RequestInfo, user: User | undefined): AuditSettings {
-  const rule = policy.rules.find((each) => ruleMatches(each, info, user));
+export function auditSettingsFor(policy: AuditPolicy, info: RequestInfo, user: User | undefined, release?: Release): AuditSettings {
+  const rule = policy.rules.find((each) => ruleMatches(each, info, user, release));
   return {
     level: rule?.level ?? 'None',
     omitStages: [...(policy.omitStages ?? []), ...(rule?.omitStages ?? [])],

@@ -68,7 +68,10 @@ export const componentRoles: readonly ClusterRole[] = Object.freeze([
     ...since('KubeletServiceAccountTokenForCredentialProviders', rule('get', 'core', 'serviceaccounts')),
     ...since('rolesCoverTrustTaintsAndMigration', rule('create get list watch', 'certificates.k8s.io', 'podcertificaterequests')),
   ]),
-  ...since('rolesCoverTrustTaintsAndMigration', clusterRole('system:cluster-trust-bundle-discovery', [rule(read, 'certificates.k8s.io', 'clustertrustbundles')])),
+  ...since(
+    'rolesCoverTrustTaintsAndMigration',
+    clusterRole('system:cluster-trust-bundle-discovery', [rule(read, 'certificates.k8s.io', 'clustertrustbundles')]),
+  ),
   clusterRole('system:node-problem-detector', [rule('get', 'core', 'nodes'), rule('patch', 'core', 'nodes/status'), events]),
   clusterRole('system:node-proxier', [
     rule('list watch', 'core', 'endpoints services'),

@@ -85,7 +85,11 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
       rule('patch update', 'core', 'pods/status'),
       ...['resourceclaims', 'resourceslices', 'deviceclasses'].map((resource) => rule(read, 'resource.k8s.io', resource)),
       events,
-      ...since('rolesCoverTrustTaintsAndMigration', rule('patch update', 'resource.k8s.io', 'devicetaintrules/status'), rule(read, 'resource.k8s.io', 'devicetaintrules')),
+      ...since(
+        'rolesCoverTrustTaintsAndMigration',
+        rule('patch update', 'resource.k8s.io', 'devicetaintrules/status'),
+        rule(read, 'resource.k8s.io', 'devicetaintrules'),
+      ),
     ],
     'rolesCoverBetaDeviceFeatures',
   ],
@@ -221,7 +225,11 @@ const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])
     ],
   ],
   ['pod-garbage-collector', [rule('delete list watch', 'core', 'pods'), rule(read, 'core', 'nodes'), rule('patch', 'core', 'pods/status')]],
-  ['podcertificaterequestcleaner', [rule('delete get list watch', 'certificates.k8s.io', 'podcertificaterequests')], 'rolesCoverTrustTaintsAndMigration'],
+  [
+    'podcertificaterequestcleaner',
+    [rule('delete get list watch', 'certificates.k8s.io', 'podcertificaterequests')],
+    'rolesCoverTrustTaintsAndMigration',
+  ],
   ['pv-protection-controller', [rule('get list update watch', 'core', 'persistentvolumes'), events]],
   [
     'pvc-protection-controller',

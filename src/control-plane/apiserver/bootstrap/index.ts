@@ -142,7 +142,7 @@ export function startBootstrap(core: Core): Bootstrap {
         await ensureInBatches(core, inRelease(core.config.release, [...userRoles, ...componentRoles, ...controllerRoles]));
         await ensureInBatches(core, inRelease(core.config.release, [...userBindings, ...componentBindings, ...controllerBindings]));
         await namespaces;
-        await ensureInBatches(core, [...namespacedRoles, ...namespacedBindings]);
+        await ensureInBatches(core, inRelease(core.config.release, [...namespacedRoles, ...namespacedBindings]));
       },
       'unable to initialize roles',
     ),

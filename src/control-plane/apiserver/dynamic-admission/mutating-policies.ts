@@ -42,7 +42,12 @@ function problemsOf(action: () => void): string[] {
 }
 
 /** Runs a policy with one parameter, and returns its problems. A mutation that fails doesn't stop the later ones. */
-async function invoke(core: Core, attributes: AdmissionAttributes, { policy, binding }: BoundPolicy, params?: KubeObject): Promise<string[]> {
+async function invoke(
+  core: Core,
+  attributes: AdmissionAttributes,
+  { policy, binding }: BoundPolicy,
+  params?: KubeObject,
+): Promise<string[]> {
   const { spec = {} } = policy;
   const regexps = await core.load(loadRegexps);
   // Each expression gets new variables, because an earlier mutation may have changed what they read.

@@ -73,7 +73,7 @@ function operationsOf(result: unknown): JsonPatchOperation[] {
   return result.map((item: { value?: unknown }) => {
     if (celTypeNameOf(item) !== 'JSONPatch') throw new CelError(`${mismatch} of JSONPatch, got element of ${celTypeOf(item)}`);
     checkTypeNames(item.value);
-    return { op: '', path: '', ...(celToJson(item) as object) } as JsonPatchOperation;
+    return { op: '', path: '', ...(celToJson(item) as object) } as unknown as JsonPatchOperation;
   });
 }
 
@@ -138,7 +138,9 @@ export function applyMutation(
   // The options of a connection have neither a schema nor defaults.
   const isConnection = operation === 'CONNECT';
   const result = evaluate((jsonPatch ?? applyConfiguration)!.expression!);
-  const body = jsonPatch ? patched(object, result) : merged(object, result, isConnection ? untypedSchema : fieldSchemaOf(objectKind, release));
+  const body = jsonPatch
+    ? patched(object, result)
+    : merged(object, result, isConnection ? untypedSchema : fieldSchemaOf(objectKind, release));
   if (body === object) return;
   const made = isConnection ? body : decoded(attributes, body, release);
   for (const key of Object.keys(object)) Reflect.deleteProperty(object, key);

@@ -46,7 +46,13 @@ function variablesOf({ variables = [] }: Pick<Spec, 'variables'>, evaluate: Eval
   return made;
 }
 
-export function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Pick<Spec, 'variables'>, params: KubeObject | undefined, regexps: Regexps): Evaluate {
+export function evaluatorOf(
+  core: Core,
+  attributes: AdmissionAttributes,
+  spec: Pick<Spec, 'variables'>,
+  params: KubeObject | undefined,
+  regexps: Regexps,
+): Evaluate {
   const values: Record<string, () => unknown> = {
     object: () => attributes.object ?? null,
     oldObject: () => attributes.old ?? null,

@@ -52,7 +52,7 @@ function validateParamKind({ apiVersion, kind }: NonNullable<Spec['paramKind']>,
 }
 
 /** Validates a policy's variables. Each one's type is added to `declared`, so that later expressions can use it through `scope`. */
-function validateVariables(wanted: Spec, scope: CelScope, declared: Map<string, CelType>): FieldError[] {
+function validateVariables(wanted: SharedSpec, scope: CelScope, declared: Map<string, CelType>): FieldError[] {
   return (wanted.variables ?? []).flatMap(({ name, expression }, index) => {
     const at = spec.child('variables').index(index);
     const errors: FieldError[] = [];
@@ -97,7 +97,7 @@ function validateAuditAnnotations({ auditAnnotations }: Spec, policyName: string
   });
 }
 
-type SharedSpec = Pick<Spec, 'failurePolicy' | 'paramKind' | 'matchConstraints' | 'matchConditions' | 'variables'>;
+type SharedSpec = Pick<Spec, 'paramKind' | 'matchConstraints' | 'matchConditions' | 'variables'> & { failurePolicy?: string };
 
 /**
  * Validates the fields that validating and mutating policies share, and returns the scope of the policy's other expressions. `ruleErrors`

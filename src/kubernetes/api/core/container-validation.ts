@@ -120,7 +120,11 @@ function validateLifecycle(container: Container, gracePeriodSeconds: number, at:
   return errors;
 }
 
-function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }: Container, { release }: PodContext, at: FieldPath): FieldError[] {
+function validateRestartRules(
+  { restartPolicy, restartPolicyRules: rules = [] }: Container,
+  { release }: PodContext,
+  at: FieldPath,
+): FieldError[] {
   const actions = release.has('RestartAllContainersOnContainerExits') ? ['Restart', 'RestartAllContainers'] : ['Restart'];
   const errors = validateEnum(at.child('restartPolicy'), restartPolicy, ['Always', 'Never', 'OnFailure']);
   if (restartPolicy === undefined && rules.length > 0)

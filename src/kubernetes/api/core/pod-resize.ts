@@ -83,7 +83,9 @@ const POD_LEVEL_GATE_OFF =
 
 function validateUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
   if (hasPodResources(old.spec) && !release.has('InPlacePodLevelResourcesVerticalScaling'))
-    return [forbiddenField('[]', release.has('rewordsResizeErrors') ? POD_LEVEL_GATE_OFF : 'pods with pod-level resources cannot be resized')];
+    return [
+      forbiddenField('[]', release.has('rewordsResizeErrors') ? POD_LEVEL_GATE_OFF : 'pods with pod-level resources cannot be resized'),
+    ];
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined) return [forbiddenField(path(''), 'static pods cannot be resized')];
   const errors = validatePod(pod, release);
   if (podQosClass(pod.spec) !== podQosClass(old.spec))

@@ -24,7 +24,8 @@ export function defaultPodResources(spec: PodSpec): void {
 function defaultRequests(spec: PodSpec, resources: ResourceRequirements): void {
   for (const [name, total] of Object.entries(containerTotals(spec, 'requests')))
     if (name === 'cpu' || name === 'memory') (resources.requests ??= {})[name] ??= formatQuantity(total);
-  for (const [name, limit] of Object.entries(resources.limits ?? {})) if (isPodLevelResource(name)) (resources.requests ??= {})[name] ??= limit;
+  for (const [name, limit] of Object.entries(resources.limits ?? {}))
+    if (isPodLevelResource(name)) (resources.requests ??= {})[name] ??= limit;
 }
 
 /**

@@ -178,7 +178,12 @@ function validateSource(volume: Volume, at: FieldPath): FieldError[] {
 }
 
 /** Validates a pod's volumes. Also returns the valid ones, which are the only ones that containers may mount. */
-export function validateVolumes(volumes: readonly Volume[], at: FieldPath, release: Release, podName?: string): { errors: FieldError[]; valid: Volume[] } {
+export function validateVolumes(
+  volumes: readonly Volume[],
+  at: FieldPath,
+  release: Release,
+  podName?: string,
+): { errors: FieldError[]; valid: Volume[] } {
   const errors: FieldError[] = [];
   const valid = new Map<string, Volume>();
   // In older releases, a template may omit an image volume's reference.

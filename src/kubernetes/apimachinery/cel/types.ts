@@ -68,10 +68,14 @@ function callType({ name, of, parameters }: Extract<Expression, { type: 'call' }
   return { name: FUNCTION_RESULTS.get(name) };
 }
 
-function checkPatchFields(entries: readonly (readonly [Expression, Expression])[], fail: Fail): void {
-  for (const [key] of entries)
-    if (key.type === 'literal' && !['op', 'path', 'from', 'value'].includes(key.value as string))
-      fail(key.at, `undefined field '${key.value as string}'`);
+/** Checks the fields of a `JSONPatch{}`. Like Kubernetes, it reports an unknown field as one whose type has no name. */
+function checkPatchFields(entries: readonly (readonly [Expression, Expression])[], found: readonly CelType[], fail: Fail): void {
+  for (const [index, [key]] of entries.entries()) {
+    const field = key.type === 'literal' ? (key.value as string) : '';
+    const [expected, given] = [['op', 'path', 'from'].includes(field) ? 'string' : '', found[index]!.name];
+    if (field === 'value' || (expected && (given === expected || !KNOWN.includes(given)))) continue;
+    fail(key.at, `expected type of field '${field}' is '${expected}' but provided type is '${given ?? 'dyn'}'`);
+  }
 }
 
 /** Infers an expression's type as far as possible. Calls `fail` for an unknown field. */
@@ -85,10 +89,11 @@ export function inferType(node: Expression, types: CelTypes, fail: Fail): CelTyp
     case 'list':
       node.items.forEach(infer);
       return { name: 'list' };
-    case 'map':
-      node.entries.flat().forEach(infer);
-      if (node.typeName === 'JSONPatch') checkPatchFields(node.entries, fail);
+    case 'map': {
+      const values = node.entries.map((entry) => entry.map(infer)[1]!);
+      if (node.typeName === 'JSONPatch') checkPatchFields(node.entries, values, fail);
       return { name: node.typeName ?? 'map' };
+    }
     case 'field': {
       const { name, field } = infer(node.of);
       if (SCALARS.includes(name)) fail(node.at, `type '${name!}' does not support field selection`);

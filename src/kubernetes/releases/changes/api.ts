@@ -42,10 +42,15 @@ export const API_CHANGES = {
   runsMutatingPolicies: '1.36',
   refusesInfeasibleResizes: '1.36',
   callsOldAddressesInvalid: '1.36',
+  auditsAnyGroup: '1.36',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
   definitionColumns: '1.37',
   requiresImageVolumeReference: '1.37',
+  /** A projected volume has the sources `clusterTrustBundle` and `podCertificate`. The lab drops them with a warning. */
+  projectsCertificates: '1.37',
+  /** A CSIDriver has `preventPodSchedulingIfMissing`. The lab drops it with a warning. */
+  schedulerRequiresDrivers: '1.37',
   /** Of several default StorageClasses, a list marks only the one that takes effect. */
   marksOneDefaultClass: '1.37',
   /** The kubelet and Pod Security allow net.ipv4.tcp_slow_start_after_idle and net.ipv4.tcp_notsent_lowat. */

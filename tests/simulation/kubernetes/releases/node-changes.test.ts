@@ -40,7 +40,7 @@ const PREPARING = `apiVersion: v1
 kind: Pod
 metadata: {name: preparing}
 spec:
-  initContainers: [{name: setup, image: busybox, command: [sleep, '3600'], resources: {requests: {memory: 20Mi}, limits: {memory: 50Mi}}}]
+  initContainers: [{name: setup, image: busybox, command: [sleep, '3600'], resources: {requests: {cpu: 100m}, limits: {memory: 50Mi}}}]
   containers: [{name: main, image: busybox}]`;
 const UNMOUNTED = `apiVersion: v1
 kind: Pod
@@ -57,7 +57,8 @@ async function open(kubernetesVersion: Minor) {
     sh,
     apply: (manifest: string) => sh(`${hereDocument('pod.yaml', manifest)}\nkubectl apply -f pod.yaml; sleep 20`),
     statusOf: async (name: string) => (JSON.parse(await sh(`kubectl get pod ${name} -o json`)) as Pod).status!,
-    resize: (name: string, spec: object) => sh(`kubectl patch pod ${name} --subresource resize -p '${JSON.stringify({ spec })}' 2>&1; sleep 5`),
+    resize: (name: string, spec: object) =>
+      sh(`kubectl patch pod ${name} --subresource resize -p '${JSON.stringify({ spec })}' 2>&1; sleep 5`),
   };
 }
 
@@ -84,15 +85,26 @@ it.each(['1.36', '1.37'] as const)('%s restarts all containers, resizes pods and
     expect((await statusOf('all')).containerStatuses!.find(({ name }) => name === 'main')!.state?.terminated?.exitCode).toBe(1);
   });
 
+  await step('a running init container is resized', async () => {
+    await apply(PREPARING);
+    await resize('preparing', { initContainers: [{ name: 'setup', resources: { limits: { memory: '80Mi' } } }] });
+    expect(await sh('kubectl exec preparing -c setup -- cat /sys/fs/cgroup/memory.max')).toBe(`${80 * 1024 ** 2}\n`);
+  });
+
   await step('pod-level resources change in place, wait for room, or are refused', async () => {
     await apply(SHARED);
     await resize('shared', { resources: { limits: { memory: '200Mi' } } });
     expect(await sh('kubectl exec shared -- cat /sys/fs/cgroup/memory.max')).toBe(`${200 * 1024 ** 2}\n`);
-    expect(await statusOf('shared')).toMatchObject({ resources: { limits: { memory: '200Mi' } }, containerStatuses: [{ restartCount: 0 }] });
+    expect(await statusOf('shared')).toMatchObject({
+      resources: { limits: { memory: '200Mi' } },
+      containerStatuses: [{ restartCount: 0 }],
+    });
     expect(await resize('shared', { resources: { requests: { cpu: '100' } } })).toContain(
       "node didn't have enough allocatable resources: cpu, requested: 100000, allocatable: ",
     );
-    await resize('shared', { resources: { requests: { cpu: await sh('kubectl get node worker-1 -o jsonpath={.status.allocatable.cpu}') } } });
+    await resize('shared', {
+      resources: { requests: { cpu: await sh('kubectl get node worker-1 -o jsonpath={.status.allocatable.cpu}') } },
+    });
     const status = await statusOf('shared');
     expect([conditionOf(status, 'PodResizePending')?.reason, status.allocatedResources?.['cpu']]).toEqual(['Deferred', '100m']);
     await sh('kubectl delete pod shared --force');
@@ -106,14 +118,9 @@ it.each(['1.36', '1.37'] as const)('%s restarts all containers, resizes pods and
     expect((await statusOf('starved')).containerStatuses![0]!.ready).toBe(true);
   });
 
-  await step('a running init container is resized', async () => {
-    await apply(PREPARING);
-    await resize('preparing', { initContainers: [{ name: 'setup', resources: { limits: { memory: '80Mi' } } }] });
-    expect(await sh('kubectl exec preparing -c setup -- cat /sys/fs/cgroup/memory.max')).toBe(`${80 * 1024 ** 2}\n`);
-  });
-
   await step('the API server and the kubelet serve /statusz', async () => {
-    const page = (component: string) => new RegExp(`^\n${component} statusz\n[^]*\nUp: 0 hr 0[1-9] min [^]*\nEmulation version: ${minor}\n`);
+    const page = (component: string) =>
+      new RegExp(`^\n${component} statusz\n[^]*\nUp: 0 hr 0[1-9] min [^]*\nEmulation version: ${minor}\n`);
     expect(await sh('kubectl get --raw /statusz')).toMatch(page('kube-apiserver'));
     expect(await sh('kubectl get --raw /api/v1/nodes/worker-1/proxy/statusz')).toMatch(page('kubelet'));
   });

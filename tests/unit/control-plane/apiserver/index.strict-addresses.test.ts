@@ -25,7 +25,8 @@ it('lets an update keep and move a stored range, but not add another', async () 
   const metadata = { name: 'stored' };
   await older.ask({ method: 'POST', path, body: { metadata, ...stored } });
   await settle();
-  const update = (cidr: string) => lab.ask({ method: 'PUT', path: `${path}/stored`, body: { metadata, ...policy({ cidr }, { cidr: '10.0.0.1/8' })[1] } });
+  const update = (cidr: string) =>
+    lab.ask({ method: 'PUT', path: `${path}/stored`, body: { metadata, ...policy({ cidr }, { cidr: '10.0.0.1/8' })[1] } });
   expect((await update('11.0.0.1/8')).json.message).toMatch(/is invalid: spec.egress\[0].to\[0].ipBlock.cidr: .* prefix length$/);
   expect((await update('11.0.0.0/8')).status).toBe(200);
 });

@@ -77,6 +77,17 @@ export const SETUP: readonly ApiRequest[] = [
   create(PODS, 'shared', { spec: podSpec(limits('1Gi')) }),
   create(PODS, 'bound', { spec: podSpec({ nodeName: 'one', initContainers: [setup('1Gi')] }, { resources: { requests: { cpu: '1' } } }) }),
   create(PODS, 'unbound', { spec: podSpec({ initContainers: [setup('1Gi')] }) }),
+  create('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', 'reviews', {
+    webhooks: [
+      {
+        name: 'reviews.example.com',
+        clientConfig: { service: { namespace: 'plain', name: 'missing' } },
+        rules: [{ apiGroups: ['*'], apiVersions: ['*'], resources: ['selfsubjectreviews'], operations: ['CREATE'] }],
+        sideEffects: 'None',
+        admissionReviewVersions: ['v1'],
+      },
+    ],
+  }),
   ...suspendedJob('stopped', 0),
   ...suspendedJob('stopping', 1),
   ...quota('counted', 'limits.memory', '1Gi'),
@@ -202,7 +213,11 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
     ['the format k8s-short-name', hat, 'must be of type k8s-short-name'],
     ['the format k8s-long-name', definition('caps', 'Cap', { type: 'string', format: 'k8s-long-name' }), /^201(?!.*unrecognized format)/s],
     ['the error for a pod-level resize', resize('shared', {}), 'feature gate is disabled'],
-    ['no ConfigMap locks', { path: inNamespace('roles/system::leader-locking-kube-scheduler', 'kube-system', RBAC) }, /^200(?!.*configmaps)/s],
+    [
+      'no ConfigMap locks',
+      { path: inNamespace('roles/system::leader-locking-kube-scheduler', 'kube-system', RBAC) },
+      /^200(?!.*configmaps)/s,
+    ],
   ],
   '1.36': [
     ['the range of int32', sock, 'Checked value must be of type integer with format int32 in size'],
@@ -218,8 +233,16 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
     ['a pod-level resize', resize('shared', limits('2Gi')), /^422.*QOS Class may not change/],
     ['removing pod-level resources', resize('shared', { resources: null }), 'pod-level resources cannot be removed'],
     ["an init container's resize", resize('unbound', { initContainers: [setup('2Gi')] }), /^200/],
-    ['an infeasible resize', resize('bound', { containers: [{ name: 'web', resources: { requests: { cpu: '2' } } }] }), /^403.*cpu, requested: 2000/],
-    ["a definition's observedGeneration", patch(`${DEFINITIONS}/hats.example.com/status`, { status: { observedGeneration: 1 } }), '"observedGeneration":1'],
+    [
+      'an infeasible resize',
+      resize('bound', { containers: [{ name: 'web', resources: { requests: { cpu: '2' } } }] }),
+      /^403.*cpu, requested: 2000/,
+    ],
+    [
+      "a definition's observedGeneration",
+      patch(`${DEFINITIONS}/hats.example.com/status`, { status: { observedGeneration: 1 } }),
+      '"observedGeneration":1',
+    ],
     ['the volume binder reads no Services', role('system:controller:persistent-volume-binder'), /^200(?!.*"services")/s],
     ['workloadRef is gone', pod({ workloadRef: { name: 'a', podGroup: 'b' } }), 'unknown field'],
     ['schedulingGroup is known and dropped', pod({ schedulingGroup: { podGroupName: 'a' } }), /^201(?!.*[".]schedulingGroup)/s],
@@ -227,6 +250,12 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
   '1.37': [
     ["a template's empty image volume", emptyImageVolume, 'image.reference: Required value'],
     ['a default pod-level limit', pod({ resources: { requests: { cpu: '1', memory: '2Gi' } } }, limits('1Gi')), '"qosClass":"Guaranteed"'],
+    [
+      'a warning for a dropped projection',
+      pod(volume({ projected: { sources: [{ clusterTrustBundle: { name: 'a', path: 'a' } }] } })),
+      /^201.*simulate clusterTrustBundle/s,
+    ],
+    ['webhooks skip reviews', { method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews', body: {} }, /^201/],
     ['a role for trust bundles', role('system:cluster-trust-bundle-discovery'), /^200/],
     ['the node controller reads Leases', role('system:controller:node-controller'), '"leases"'],
     ["a StatefulSet's default maxUnavailable", workload('statefulsets'), '"maxUnavailable":1'],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { releaseNamed } from '#releases';
 import { parseAuditPolicy, auditSettingsFor } from '../../../../../src/control-plane/apiserver/audit/policy.ts';
 import { requestInfoOf } from '../../../../../src/control-plane/apiserver/request-info.ts';
 
@@ -67,4 +68,12 @@ it.each([
   ],
 ])("combines the first matching rule with the policy's settings (%#)", (text, settings) => {
   expect(auditSettingsFor(parseAuditPolicy(policy(text)), requestInfoOf('GET', '/'), undefined)).toEqual(settings);
+});
+
+it.each([
+  ['1.35', 'None'],
+  ['1.36', 'Metadata'],
+])('in %s, a rule for the group * gives the level %s', (minor, level) => {
+  const rules = [{ level: 'Metadata' as const, resources: [{ group: '*' }] }];
+  expect(auditSettingsFor({ rules }, requestInfoOf('GET', '/apis/apps/v1/deployments'), undefined, releaseNamed(minor)).level).toBe(level);
 });

@@ -15,7 +15,9 @@ const inSpec = (fields: string): object => apply(`Object{spec: Object.spec{${fie
 const label = (value: string): object => apply(`Object{metadata: Object.metadata{labels: {"made": ${value}}}}`);
 const mutating = (...mutations: object[]): Case => ({ policy: { mutations } });
 const marking = (policy: object, binding?: object): Case => ({ policy: { mutations: [label('"yes"')], ...policy }, binding });
-const onPods = (operations: string[]): object => ({ resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations }] });
+const onPods = (operations: string[]): object => ({
+  resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations }],
+});
 const appending = label('object.metadata.labels.?made.orValue("") + "x"');
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' };
 const withParams = (paramRef: object, policy = {}): Case => ({
