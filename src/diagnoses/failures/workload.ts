@@ -60,6 +60,7 @@ function explainAdmission(message: string | undefined): string {
     [/(?:admission webhook|ValidatingAdmissionPolicy) ["'](.+?)["']/, texts.policy],
     [/privileged: Forbidden: disallowed by cluster policy/, texts.privileged],
     [/ is invalid: \[?(\S+): /, texts.invalid],
+    [/policy ["'](.+?)["'] (?:with binding '.+?' )?denied request/, texts.policy],
     ...referenceRules(),
   ] as const;
   return explainBy(rules, message) ?? texts.other;

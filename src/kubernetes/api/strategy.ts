@@ -7,7 +7,8 @@ import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
-import { rewordFor } from './error-wording.ts';
+import { rewordFor, rewordWarnings } from './error-wording.ts';
+import { validateStrictAddresses } from './strict-addresses.ts';
 
 const tracksGeneration = (
   { tracksGeneration: setting = false }: Pick<Kind['strategy'], 'tracksGeneration'>,
@@ -37,12 +38,13 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.deletionGracePeriodSeconds;
   delete metadata.generation;
   if (tracksGeneration(kind.strategy, context)) metadata.generation = 1;
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, undefined, context.warn);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
   return rewordFor(context.release, [
     ...validateNewMetadata(kind, object.metadata, context.release),
     ...(kind.strategy.validate?.(object, context) ?? []),
+    ...validateStrictAddresses(kind, object, context.release),
   ]);
 }
 
@@ -78,7 +80,7 @@ export function beforeUpdate<T extends KubeObject>(
   const { strategy } = subresource ?? {};
   // A pod's status update gets the stored spec back, so only its status needs checking.
   const gated = kind.kind === 'Pod' && subresource?.name === 'status' ? { ...object, spec: undefined } : object;
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, gated, context.release, old, context.warn);
   if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
@@ -91,6 +93,7 @@ export function beforeUpdate<T extends KubeObject>(
     (now: T, before: T): FieldError[] => [
       ...validateChangedMetadata(kind, now.metadata, before.metadata, context.release),
       ...(rule?.(now, before, context) ?? []),
+      ...validateStrictAddresses(kind, now, context.release, before),
     ];
   const { validateUpdate, validateStatus } = kind.strategy;
   const isStatus = subresource?.name === 'status';
@@ -142,7 +145,8 @@ export function warningsFor<T extends KubeObject>(
   subresource?: Subresource<T>,
 ): string[] {
   if (subresource) return old ? (subresource.strategy?.warnings?.(object, old) ?? []) : [];
-  return [...(kind.strategy.warnings?.(object, old, release) ?? []), ...(kind.ownSchema ? [] : templateWarnings(object, old))];
+  const own = kind.strategy.warnings?.(object, old, release) ?? [];
+  return rewordWarnings(release, [...own, ...(kind.ownSchema ? [] : templateWarnings(object, old))]);
 }
 
 /** Value of a selectable field of an object; undefined if the kind does not support it. */
