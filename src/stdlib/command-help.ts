@@ -15,6 +15,8 @@ export interface CommandHelp {
   /** The command's name and its aliases, if it has any. */
   readonly aliases?: readonly string[] | undefined;
   readonly commands: readonly { readonly name: string; readonly summary: string }[];
+  /** The headings to list the commands under, each with its commands' names. By default, they're all listed under one. */
+  readonly headings?: Readonly<Record<string, readonly string[]>> | undefined;
   readonly flags: readonly FlagHelp[];
   readonly globalFlags: readonly FlagHelp[];
 }
@@ -41,22 +43,26 @@ export function flagList(flags: readonly FlagHelp[]): string {
   return rows.join('');
 }
 
-function commandList(commands: CommandHelp['commands']): string {
+function commandList(commands: CommandHelp['commands'], shown?: readonly string[]): string {
   const width = Math.max(MIN_NAME_WIDTH, ...commands.map(({ name }) => name.length));
-  const rows = commands.toSorted(byName).map(({ name, summary }) => `  ${name.padEnd(width)} ${summary}\n`);
+  const rows = commands
+    .filter(({ name }) => !shown || shown.includes(name))
+    .toSorted(byName)
+    .map(({ name, summary }) => `  ${name.padEnd(width)} ${summary}\n`);
   return rows.join('');
 }
 
 export const usageLine = (path: string, usage = ''): string => `${path}${usage ? ` ${usage}` : ''} [flags]`;
 
-export function commandHelp({ path, about, usage, aliases, commands, flags, globalFlags }: CommandHelp): string {
+export function commandHelp({ path, about, usage, aliases, commands, headings, flags, globalFlags }: CommandHelp): string {
   const isGroup = commands.length > 0;
   const ownUsage = usage === undefined ? '' : `  ${usageLine(path, usage)}\n`;
   const parts = [
     ...about.map((paragraph) => `${paragraph.trimEnd()}\n`),
     `Usage:\n${ownUsage}${isGroup ? `  ${path} [command]\n` : ''}`,
     aliases && `Aliases:\n  ${aliases.join(', ')}\n`,
-    isGroup && `Available Commands:\n${commandList(commands)}`,
+    isGroup && !headings && `Available Commands:\n${commandList(commands)}`,
+    ...Object.entries(headings ?? {}).map(([heading, names]) => `${heading}\n${commandList(commands, names)}`),
     flags.length > 0 && `Flags:\n${flagList(flags)}`,
     globalFlags.length > 0 && `Global Flags:\n${flagList(globalFlags)}`,
     isGroup && `Use "${path} [command] --help" for more information about a command.\n`,

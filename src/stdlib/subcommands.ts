@@ -109,10 +109,16 @@ export function dispatch<Command extends CommandTree<Command>>(
 }
 
 /** Returns the message for a word that names none of a command's subcommands, with the names that are close to it. */
-export function unknownCommand(path: string, word: string, commands: readonly { readonly name: string }[] = []): string {
+export function unknownCommand(
+  path: string,
+  word: string,
+  commands: readonly { readonly name: string; readonly suggestFor?: readonly string[] }[] = [],
+): string {
   const isClose = (name: string): boolean =>
     editDistance(word.toLowerCase(), name.toLowerCase()) <= MAX_SUGGESTION_DISTANCE || name.startsWith(word);
-  const close = commands.filter(({ name }) => isClose(name)).map(({ name }) => `\t${name}\n`);
+  const close = commands
+    .filter(({ name, suggestFor }) => isClose(name) || suggestFor?.includes(word.toLowerCase()))
+    .map(({ name }) => `\t${name}\n`);
   const suggestions = close.length > 0 ? `\n\nDid you mean this?\n${close.join('')}` : '';
   return `unknown command ${quoteGo(word)} for "${path}"${suggestions}`;
 }

@@ -54,7 +54,15 @@ const COMMANDS: readonly Command[] = [
   { name: 'version', summary: 'Show which etcdutl release is installed', usage: '' },
 ];
 
-const sharedFlags = (name: string): FlagHelp[] => [
+const TIMEOUT_FLAG: FlagHelp = {
+  name: 'timeout',
+  type: 'duration',
+  initial: '10s',
+  help: "how long defrag waits for a running member's lock, or 0 for no limit",
+};
+
+const sharedFlags = (release: Release, name: string): FlagHelp[] => [
+  ...(release.has('etcdutlLockTimeout') ? [TIMEOUT_FLAG] : []),
   { name: 'help', short: 'h', type: 'bool', help: `help for ${name}` },
   { name: 'write-out', short: 'w', type: 'string', initial: 'simple', help: 'print as simple, table, json or fields' },
 ];
@@ -71,11 +79,11 @@ interface CommandLine {
 /** Throws FlagError for an unknown command or flag. */
 export function readCommandLine(release: Release, argv: readonly string[]): CommandLine {
   const available = COMMANDS.filter(({ name }) => name !== 'hashkv' || release.has('etcdutlHashKv'));
-  const everyFlag = [...sharedFlags(''), ...available.flatMap(({ flags = [] }) => flags)];
+  const everyFlag = [...sharedFlags(release, ''), ...available.flatMap(({ flags = [] }) => flags)];
   const { command, path, rest, unknown, warning } = dispatch(commandTree('etcdutl', available), argv, { flagsOf: () => everyFlag });
   if (unknown !== undefined) throw new FlagError(unknownCommand(path, unknown, command.commands));
   const { name = '', summary = '', usage, flags: own = [] } = command.entry ?? {};
-  const specs = [...own, ...sharedFlags(command.name)];
+  const specs = [...own, ...sharedFlags(release, command.name)];
   const flags = parseFlags(rest, specs);
   if (usage !== undefined && !flags.on('help')) return { name, flags, warning, help: undefined };
   const commands = command.commands.map((each) => ({ name: each.name, summary: each.entry!.summary }));

@@ -49,11 +49,17 @@ function withCorruptionMessage<Result>(message: string, act: () => Result): Resu
 }
 
 /** Logs a line in the format of zap's console encoder, which the real etcdutl uses. */
-const log = (process: Process, caller: string, message: string, fields: Readonly<Record<string, unknown>>): Promise<void> => {
+const log = (
+  process: Process,
+  caller: string,
+  message: string,
+  fields: Readonly<Record<string, unknown>>,
+  level = 'info',
+): Promise<void> => {
   const inner = Object.entries(fields)
     .map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`)
     .join(', ');
-  return process.stderr.write(`${new Date(process.clock.wallMs()).toISOString()}\tinfo\t${caller}\t${message}\t{${inner}}\n`);
+  return process.stderr.write(`${new Date(process.clock.wallMs()).toISOString()}\t${level}\t${caller}\t${message}\t{${inner}}\n`);
 };
 
 /** Reads `--bump-revision`, which requires `--mark-compacted`. */
@@ -120,10 +126,18 @@ async function defrag(process: Process, flags: Flags): Promise<number> {
   if (missing)
     throw new UsageError(`Failed to defragment etcd data[${dataDir}] (open ${dataDir}/member/${missing}: no such file or directory)`, 1);
   const opening = openDataDirectory(process, paths);
-  if (!(await Promise.race([opening, process.clock.sleep(1_000)])))
+  const hasTimeout = releaseOf(process).has('etcdutlLockTimeout');
+  const waitMs = hasTimeout ? flags.durationMs('timeout') : 1_000;
+  if (waitMs > 0 && !(await Promise.race([opening, process.clock.sleep(waitMs)]))) {
+    if (hasTimeout) {
+      await log(process, 'backend/backend.go:215', 'failed to open database', { path: paths.database, error: 'timeout' }, 'panic');
+      await process.stderr.write('panic: failed to open database\n');
+      return 2;
+    }
     await process.stderr.write(
       `waiting for etcd to close and release its lock on "${paths.database}". To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
+  }
   const directory = await opening;
   const contents = directory.store.contents();
   const snapshot = replay(contents, 'committed').snapshot();

@@ -12,6 +12,7 @@ export interface KubeconfigCluster {
   'certificate-authority'?: string;
   'certificate-authority-data'?: string;
   'tls-server-name'?: string;
+  'proxy-url'?: string;
   'insecure-skip-tls-verify'?: boolean;
 }
 export interface KubeconfigUser {
@@ -168,6 +169,8 @@ export function restConfigOf(
   const server = overrides.server || cluster?.server || overrides.defaultServer;
   if (!server)
     throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
+  if (cluster?.['proxy-url'])
+    throw new Error(`the lab doesn't support the proxy-url of cluster "${clusterName}": its clients use no proxy`);
   const caData = overrides.caFile ? undefined : cluster?.['certificate-authority-data'];
   const ca = readPart(
     files,

@@ -54,13 +54,19 @@ function phaseText({ status }: Pod): string {
   return isGated ? 'SchedulingGated' : status?.reason || status?.phase || '';
 }
 
-/** Returns a pod's state in one word, such as `Running`, `Init:0/1` or `CrashLoopBackOff`. */
-export function podStatusText(pod: Pod): string {
+/**
+ * Returns a pod's state in one word, such as `Running`, `Init:0/1` or `CrashLoopBackOff`. Without `prefersFailure`, as before 1.35, a
+ * container that has completed hides the failure of a later one.
+ */
+export function podStatusText(pod: Pod, { prefersFailure = true } = {}): string {
   const rowStatuses = rowStatusesOf(pod);
   const text = deletionText(pod) ?? rowStatuses.apps.map(whyNotRunning).find(Boolean) ?? initText(pod, rowStatuses) ?? phaseText(pod);
-  if (text !== 'Completed' || !rowStatuses.apps.some(isServing)) return text;
-  // One container has completed while another is still serving, so don't show the pod as Completed.
-  return isPodReady(pod) ? 'Running' : 'NotReady';
+  if (text !== 'Completed') return text;
+  // One container has completed, but another may still be serving or have failed.
+  const isAnyServing = rowStatuses.apps.some(isServing);
+  if (isAnyServing && isPodReady(pod)) return 'Running';
+  const failed = prefersFailure ? rowStatuses.apps.find(({ state }) => state?.terminated?.exitCode) : undefined;
+  return (failed && exitText(failed)) ?? (isAnyServing ? 'NotReady' : text);
 }
 
 /** Returns how many of a pod's app containers and sidecars are ready, such as `1/2`. */

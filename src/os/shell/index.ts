@@ -43,5 +43,5 @@ export { copyShellState, keepShell, type KeptShell } from './saved-state.ts';
 export { withoutRepeatedNotes } from './kept-jobs.ts';
 export { RESTARTABLE, RESUMED_BY_INIT, restartOnResume } from './restartable.ts';
 export { RESUME_COMMAND } from './interactive.ts';
-export { DEFAULT_PATH, isOnPath } from './program.ts';
+export { DEFAULT_PATH, findExecutable, isOnPath } from './program.ts';
 export { reopenForWriting } from './io.ts';

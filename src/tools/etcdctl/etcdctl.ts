@@ -124,6 +124,8 @@ async function runCommand(process: Process, programs: Programs, command: Command
   }
   await checkVariables(process, flags, argv);
   for (const warning of warningsOf(release, command, flags)) await process.stderr.write(`Warning: ${warning}\n`);
+  if (flags.text('auth-jwt-token'))
+    throw new CommandError("the lab doesn't support --auth-jwt-token: its etcd has only simple tokens", EXIT.badFeature);
   const endpoints = flags.list('endpoints');
   const clients = clientsOf(process, flags, {
     endpoints,

@@ -10,6 +10,13 @@ export interface FlagSpec extends BasicFlagSpec, Availability {
 }
 
 export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
+  {
+    name: 'auth-jwt-token',
+    type: 'string',
+    initial: '',
+    usage: 'log in with this JSON Web Token (not supported in the lab)',
+    since: 'etcdctlJwtFlag',
+  },
   { name: 'cacert', type: 'string', initial: '', usage: "CA file that the server's certificate must be signed by" },
   { name: 'cert', type: 'string', initial: '', usage: 'client certificate file to log in with' },
   { name: 'command-timeout', initial: '5s', type: 'duration', usage: 'how long to wait for a response once connected' },

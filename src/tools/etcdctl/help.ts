@@ -29,13 +29,22 @@ const flagHelpOf = (release: Release, specs: readonly FlagSpec[]): FlagHelp[] =>
 export const optionsHelp = (release: Release): string =>
   `The following options can be passed to any command:\n\n${flagList(flagHelpOf(release, GLOBAL_FLAGS))}`;
 
-/** The help from etcdctl 3.7 on, which leaves out the global flags. The real one sorts the top commands under five headings. */
+const HEADINGS: Readonly<Record<string, readonly string[]>> = Object.freeze({
+  'Key-value commands': ['compaction', 'del', 'get', 'lease', 'put', 'txn', 'watch'],
+  'Cluster maintenance commands': ['alarm', 'defrag', 'endpoint', 'member', 'move-leader', 'snapshot'],
+  'Concurrency commands': ['elect', 'lock'],
+  'Authentication commands': ['auth', 'role', 'user'],
+  'Utility commands': ['check', 'options', 'version'],
+});
+
+/** The help from etcdctl 3.7 on, which leaves out the global flags. */
 function shortHelp(release: Release, path: string, about: string, subcommands: readonly Command[], command?: Command): string {
   const text = cobraHelp({
     path,
     about: [about],
     usage: command?.usage,
     commands: summariesOf(listed(release, subcommands)),
+    headings: path === 'etcdctl' ? HEADINGS : undefined,
     flags: flagHelpOf(release, command?.flags ?? []),
     globalFlags: [],
   });

@@ -20,7 +20,7 @@ import {
   type NodeConfiguration,
 } from './configuration.ts';
 import { kubeletConfiguration } from './kubelet-start.ts';
-import { CA_VALIDITY_MS, VALIDITY_MS, type KnownCa } from './pki.ts';
+import { CA_VALIDITY_MS, KUBELET_CLIENT, VALIDITY_MS, type KnownCa } from './pki.ts';
 
 const RBAC = 'rbac.authorization.k8s.io/v1';
 const SYSTEM = 'kube-system';
@@ -44,6 +44,8 @@ const reads = (resources: readonly string[], resourceNames: readonly string[]): 
   resources,
   verbs: ['get'],
 });
+
+const user = (name: string): object => ({ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name });
 
 const TOKEN_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 
@@ -192,11 +194,12 @@ export function bootstrapTokenObjects(
       'system:certificates.k8s.io:certificatesigningrequests:selfnodeclient',
       [group('system:nodes')],
     ),
+    ...(clusterRelease(cluster).has('kubeadmBindsKubeletClient')
+      ? [clusterRoleBinding('kubeadm:apiserver-kubelet-client', 'system:kubelet-api-admin', [user(KUBELET_CLIENT)])]
+      : []),
     configMap('cluster-info', 'kube-public', { kubeconfig: writeYaml(info) }),
     role('kubeadm:bootstrap-signer-clusterinfo', 'kube-public', [reads(['configmaps'], ['cluster-info'])]),
-    roleBinding('kubeadm:bootstrap-signer-clusterinfo', 'kube-public', [
-      { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'system:anonymous' },
-    ]),
+    roleBinding('kubeadm:bootstrap-signer-clusterinfo', 'kube-public', [user('system:anonymous')]),
   ];
 }
 

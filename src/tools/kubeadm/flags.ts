@@ -12,6 +12,9 @@ const flag = (name: string, type: FlagType, help: string, more: Partial<KubeadmF
 /** All flags, in the order in which the help lists them. */
 export const FLAGS: readonly KubeadmFlag[] = [
   flag('add-dir-header', 'bool', 'Add the directory of the source file to the header of log messages.', { until: 'kubeadmFewerLogFlags' }),
+  flag('allow-deprecated-api', 'bool', "Don't warn about deprecated versions of the configuration API.", {
+    since: 'kubeadmAllowDeprecatedFlag',
+  }),
   flag('allow-experimental-api', 'bool', 'Accept experimental versions of the configuration API.'),
   flag('allow-experimental-upgrades', 'bool', 'Allow an upgrade to an alpha, beta or release candidate version.'),
   flag('allow-missing-template-keys', 'bool', 'Let an output template refer to fields that are missing.', { initial: 'true' }),

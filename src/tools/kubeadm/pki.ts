@@ -1,11 +1,14 @@
 /** A cluster's PKI, as kubeadm's certs phase creates it: three CAs, the service account key, and each machine's certificates. */
 import type { Certificate, CertificateTemplate, Crypto, Files, Identity, PrivateKey, Process } from '#host';
 import { isDottedQuad, memoize } from '#stdlib';
-import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
+import { addressInSubnet, clusterRelease, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 
 export const PKI_DIRECTORY = '/etc/kubernetes/pki';
 /** The path, without `.crt` or `.key`, of the kubelet credentials that the lab signs for a new worker node before it boots. */
 export const PRESIGNED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
+
+/** The user name with which the API server calls the kubelets. */
+export const KUBELET_CLIENT = 'kube-apiserver-kubelet-client';
 
 /** How long certificates and CAs are valid by default. */
 export const VALIDITY_MS = 365 * 24 * 60 * 60 * 1000;
@@ -209,7 +212,11 @@ const client = (commonName: string, ...organizations: string[]): CertificateRequ
 
 export const apiServerRequests = (cluster: ClusterConfiguration, node: NodeConfiguration): PlannedCertificate[] => [
   ['apiserver', 'ca', { commonName: 'kube-apiserver', usages: ['server auth'], ...apiServerNames(cluster, node) }],
-  ['apiserver-kubelet-client', 'ca', client('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins')],
+  [
+    'apiserver-kubelet-client',
+    'ca',
+    clusterRelease(cluster).has('kubeadmBindsKubeletClient') ? client(KUBELET_CLIENT) : client(KUBELET_CLIENT, 'kubeadm:cluster-admins'),
+  ],
   ['front-proxy-client', 'frontProxyCa', client('front-proxy-client')],
   ['apiserver-etcd-client', 'etcdCa', client('kube-apiserver-etcd-client')],
 ];

@@ -36,6 +36,8 @@ export interface Invocation {
 export interface Command extends Versioned<Command> {
   readonly name: string;
   readonly aliases?: readonly string[];
+  /** Unknown words for which kubectl suggests this command. */
+  readonly suggestFor?: readonly string[];
   /** One line, as `kubectl --help` lists it. */
   readonly short: string;
   /** Longer help. Default: `short`. */

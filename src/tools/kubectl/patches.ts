@@ -1,6 +1,6 @@
 /** Shared code for commands that send a patch: the request, the result line and the flags. */
 import { patchSchemaOf } from '#api';
-import type { KubeObject } from '#apimachinery';
+import { applyMergePatch, applyStrategicMergePatch, type JsonObject, type KubeObject } from '#apimachinery';
 import { allFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, selectorFlags } from './common-flags.ts';
 import type { Command, Invocation } from './command.ts';
 import { pathOf, printedName } from './discovery.ts';
@@ -38,6 +38,13 @@ export async function sendPatch(
     accept: 'application/json, */*',
     body,
   });
+}
+
+/** Applies a strategic merge patch without the server, or a JSON merge patch if the kind isn't built in. */
+export function mergeLocally(object: KubeObject, patch: unknown): KubeObject {
+  const schema = patchSchemaOf(object);
+  if (!schema) return applyMergePatch(object, patch) as KubeObject;
+  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, schema) as unknown as KubeObject;
 }
 
 /** Prints a result line such as `pod/web patched`, where `done` is the verb. With -o, it prints the object instead. */

@@ -1,6 +1,7 @@
 /** A plugin is an executable file named `kubectl-…` in PATH. This file finds, lists and runs plugins. */
 import { FileError, type Process } from '#host';
-import { baseName, joinPath, prepareLaunch, resolvePath, spawnChild, type Programs } from '#shell';
+import { releaseOf } from '#releases';
+import { baseName, findExecutable, joinPath, prepareLaunch, resolvePath, spawnChild, type Programs } from '#shell';
 import { quoteGo } from '#stdlib';
 import type { Command, Invocation } from './command.ts';
 import { CommandError } from './errors.ts';
@@ -9,6 +10,14 @@ import { findCommand } from './find-command.ts';
 const PREFIX = 'kubectl-';
 /** Matches /bin, /sbin, /usr/bin and /usr/sbin. There's no warning if they're missing, because the lab's own programs aren't files. */
 const SYSTEM_DIRECTORY = /^(\/usr)?\/s?bin$/;
+
+/** From 1.37 on, a plugin finds kubectl in KUBECTL_PATH. A process doesn't know its own file, so this searches PATH for its name. */
+function pluginEnvironment(process: Process, programs: Programs): Process['env'] {
+  const { name, files, cwd, env } = process;
+  if (!releaseOf(process).has('pluginsGetKubectlPath')) return env;
+  const found = findExecutable(name, programs, { files, cwd, path: env.PATH });
+  return { ...env, KUBECTL_PATH: resolvePath(cwd, found?.kind === 'program' ? found.path : name) };
+}
 
 /**
  * Runs the plugin with the longest name that matches the leading arguments, and returns its exit code. Returns undefined if none matches.
@@ -20,7 +29,7 @@ export async function runPlugin(process: Process, programs: Programs, wordsMin: 
   for (let count = words.length; count >= wordsMin; count--) {
     const launch = prepareLaunch(PREFIX + words.slice(0, count).join('-'), argv.slice(count), programs, { files, cwd, path: env.PATH });
     if (!launch) continue;
-    if (launch.program) return (await spawnChild(process, launch).exit).code;
+    if (launch.program) return (await spawnChild(process, launch, { env: pluginEnvironment(process, programs) }).exit).code;
     await process.stderr.write(`Error: ${launch.reason}\n`);
     return 1;
   }

@@ -101,3 +101,9 @@ export async function containerOf(session: Session, pod: Pod, requested: string,
   if (all.length > 1 && !quiet) await session.err(`Defaulted container "${first}" out of: ${list}\n`);
   return first;
 }
+
+/** Like `containerOf`, for exec and attach. From 1.36 on, they fail if the annotation names a default container that doesn't exist. */
+export function containerToEnter(session: Session, pod: Pod, requested: string, quiet: boolean): Promise<string> {
+  const annotated = session.release.has('defaultContainerMustExist') ? pod.metadata.annotations?.[DEFAULT_CONTAINER] : undefined;
+  return containerOf(session, pod, requested || (annotated ?? ''), quiet);
+}

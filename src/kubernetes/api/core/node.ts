@@ -121,6 +121,11 @@ function validateNodeUpdate(node: Node, old: Node): FieldError[] {
 const info = (node: Node, field: 'kubeletVersion' | 'osImage' | 'kernelVersion' | 'containerRuntimeVersion'): string =>
   node.status?.nodeInfo?.[field] || '<unknown>';
 
+function kernelAndArchitecture(node: Node): string {
+  const architecture = node.status?.nodeInfo?.architecture;
+  return `${info(node, 'kernelVersion')}${architecture ? ` (${architecture})` : ''}`;
+}
+
 export const node = defineKind<Node>({
   group: '',
   version: 'v1',
@@ -158,7 +163,14 @@ export const node = defineKind<Node>({
     textColumn('Internal-IP', 'Address inside the cluster.', (object) => nodeAddress(object, 'InternalIP') ?? '<none>', 1),
     textColumn('External-IP', 'Address outside the cluster.', (object) => nodeAddress(object, 'ExternalIP') ?? '<none>', 1),
     textColumn('OS-Image', 'Operating system of the machine.', (object) => info(object, 'osImage'), 1),
-    textColumn('Kernel-Version', 'Kernel of the machine.', (object) => info(object, 'kernelVersion'), 1),
+    {
+      ...textColumn<Node>('Kernel-Version', 'Kernel of the machine.', (object) => info(object, 'kernelVersion'), 1),
+      until: 'nodeColumnsShowArchitecture',
+    },
+    {
+      ...textColumn('Kernel-Version', 'Kernel and architecture of the machine.', kernelAndArchitecture, 1),
+      since: 'nodeColumnsShowArchitecture',
+    },
     textColumn('Container-Runtime', 'Container runtime and version.', (object) => info(object, 'containerRuntimeVersion'), 1),
   ],
   selectableFields: [{ name: 'spec.unschedulable', value: (object) => String(object.spec?.unschedulable ?? false) }],

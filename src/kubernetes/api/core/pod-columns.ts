@@ -18,10 +18,14 @@ function readinessGatesCell(pod: Pod): string {
   return `${gates.filter((gate) => isConditionTrue(pod.status?.conditions, gate.conditionType)).length}/${gates.length}`;
 }
 
+const statusColumn = (prefersFailure: boolean): Column<Pod> =>
+  textColumn('Status', 'State of the pod and its containers in one word.', (pod) => podStatusText(pod, { prefersFailure }));
+
 export const podColumns: readonly Column<Pod>[] = [
   nameColumn(),
   textColumn('Ready', 'Ready containers out of the total.', readyText),
-  textColumn('Status', 'State of the pod and its containers in one word.', podStatusText),
+  { ...statusColumn(false), until: 'podStatusPrefersFailure' },
+  { ...statusColumn(true), since: 'podStatusPrefersFailure' },
   textColumn('Restarts', 'The number of container restarts, and the time since the last one.', restartsCell),
   ageColumn(),
   textColumn('IP', 'Address of the pod.', (pod) => pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || '<none>', 1),

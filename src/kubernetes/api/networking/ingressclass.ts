@@ -10,6 +10,9 @@ const at = path('spec', 'controller');
 const maxControllerBytes = 250;
 const pathFormat = /^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/;
 
+const markedName = ({ metadata }: IngressClass): string =>
+  `${metadata.name}${metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true' ? ' (default)' : ''}`;
+
 function validateController(controller = ''): FieldError[] {
   if (!controller) return [required(at)];
   const errors = controller.length > maxControllerBytes ? [tooLong(at, maxControllerBytes)] : [];
@@ -59,7 +62,8 @@ export const ingressClass = defineKind<IngressClass>({
     },
   },
   columns: [
-    nameColumn(),
+    { ...nameColumn(), until: 'marksDefaultIngressClass' },
+    { ...nameColumn(), value: markedName, since: 'marksDefaultIngressClass' },
     textColumn('Controller', 'The controller of this class.', (object) => object.spec?.controller ?? ''),
     textColumn('Parameters', 'Configuration of the controller.', ({ spec }) => {
       const parameters = spec?.parameters;

@@ -33,10 +33,14 @@ export const API_CHANGES = {
   podSecurityTrustsUserNamespaces: '1.35',
   rewordsLabelErrors: '1.35',
   showsValueOfBrokenRule: '1.35',
+  /** A pod's STATUS names a container's failure, even if an earlier container has completed. */
+  podStatusPrefersFailure: '1.35',
   serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
+  marksDefaultIngressClass: '1.36',
+  nodeColumnsShowArchitecture: '1.36',
   definitionColumns: '1.37',
   /** Of several default StorageClasses, a list marks only the one that takes effect. */
   marksOneDefaultClass: '1.37',

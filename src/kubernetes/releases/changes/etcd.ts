@@ -25,6 +25,10 @@ export const ETCD_CHANGES = {
   etcdExperimentalFlagsRemoved: '1.37',
   etcdRequestGates: '1.37',
   etcdctlBoxTables: '1.37',
+  etcdctlJwtFlag: '1.37',
+  etcdctlRangeStream: '1.37',
   /** The help has Cobra's layout, and `etcdctl options` lists the global flags. */
   etcdctlOptionsCommand: '1.37',
+  /** etcdutl gives up on a database that a running member has locked. */
+  etcdutlLockTimeout: '1.37',
 } as const satisfies Changes;

@@ -11,12 +11,15 @@ export const KUBEADM_CHANGES = {
   kubeadmInstanceConfig: '1.34',
   kubeadmNamedProbePorts: '1.34',
   kubeadmUploadHint: '1.34',
+  /** The API server's certificate for the kubelets has no group, and a binding of its own instead. */
+  kubeadmBindsKubeletClient: '1.35',
   kubeadmDropsPauseFlag: '1.35',
   kubeadmWaitBootstrapPhase: '1.35',
+  kubeadmAllowDeprecatedFlag: '1.36',
   kubeadmDropsFlexVolume: '1.36',
   kubeadmKeepsKubeletFlags: '1.36',
   kubeadmPatchesProxy: '1.37',
-  /** kubeadm writes `mode: iptables` into kube-proxy's configuration, and warns about `ipvs`. */
+  /** kubeadm writes `mode: iptables` into kube-proxy's configuration, also during an upgrade, and warns about `ipvs`. */
   kubeadmSetsProxyMode: '1.37',
   kubeadmV1beta3Removed: '1.37',
 } as const satisfies Changes;

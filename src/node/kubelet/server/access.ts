@@ -7,7 +7,10 @@ import { header, type HttpAnswer, type IncomingRequest } from '#host';
 import type { KubeletContext } from '../context.ts';
 import { text } from './text-answer.ts';
 
-/** The users with full access to the kubelet's API, which kubeadm grants through the ClusterRole system:kubelet-api-admin. */
+/**
+ * The users with full access to the kubelet's API. A real kubelet reviews them too, and finds the binding kubeadm:apiserver-kubelet-client.
+ * The lab's doesn't, because stored clusters lack that binding.
+ */
 const ADMINISTRATORS: readonly string[] = ['kube-apiserver-kubelet-client'];
 /** How long the result of a review is cached (the defaults of cacheTTL, cacheAuthorizedTTL and cacheUnauthorizedTTL). */
 const TOKEN_TTL_MS = 120_000;

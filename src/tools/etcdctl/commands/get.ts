@@ -96,13 +96,31 @@ export function getRequest(args: readonly string[], flags: Flags): etcd.RangeReq
   };
 }
 
+/** Throws etcd's error for a request that it can't answer without having read the whole range. */
+function requireStreamable(request: etcd.RangeRequest): void {
+  const { sortOrder = 'NONE', sortTarget, minCreateRevision, maxCreateRevision, minModRevision, maxModRevision } = request;
+  const refusal = (what: string): Error => new CommandError(`rpc error: code = Unimplemented desc = RangeStream does not support ${what}`);
+  if (sortOrder === 'DESCEND' || (sortOrder === 'ASCEND' && sortTarget !== 'KEY')) throw refusal('custom sort orders');
+  if ([minCreateRevision, maxCreateRevision, minModRevision, maxModRevision].some(Boolean)) throw refusal('revision filters');
+}
+
 export const get: Command = {
   name: 'get',
   usage: '[options] <key> [range_end]',
   summary: 'Read keys and their values',
-  flags: GET_FLAGS,
+  flags: [
+    ...GET_FLAGS,
+    {
+      name: 'stream',
+      initial: 'false',
+      type: 'bool',
+      usage: 'read the range in parts, sorted by key (the lab sends one part)',
+      since: 'etcdctlRangeStream',
+    },
+  ],
   async run({ flags, args, printer, client, timeoutMs, process }) {
     const request = getRequest(args, flags);
+    if (flags.on('stream')) requireStreamable(request);
     const isValueOnly = flags.on('print-value-only');
     if (flags.on('count-only') && printer.format !== 'fields')
       throw new CommandError('--count-only is only for `--write-out=fields`', EXIT.badArgs);

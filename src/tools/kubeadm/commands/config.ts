@@ -220,7 +220,7 @@ export const configCommands: readonly KubeadmCommand[] = [
   {
     name: 'config validate',
     about: 'Check a configuration file for mistakes',
-    flags: 'allow-experimental-api config',
+    flags: 'allow-deprecated-api allow-experimental-api config',
     run: validate,
   },
 ];

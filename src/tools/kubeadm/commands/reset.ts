@@ -10,7 +10,7 @@ import { CommandError } from '../command-error.ts';
 import { ETCD_DATA, etcdDataOf } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
-import { etcdEndpoints, etcdMembers } from '../join/etcd-members.ts';
+import { awaitEtcdEndpoints, etcdMembers } from '../join/etcd-members.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { configDocument, type CommonSettings } from '../settings.ts';
 import { manifestFlags, MANIFESTS_DIRECTORY } from '../static-pods.ts';
@@ -72,13 +72,12 @@ async function leaveEtcd({ process, flags, waiter }: ResetRun): Promise<void> {
   try {
     const client = clientOf(process, flags);
     await process.stdout.write('[reset] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n');
+    // Ask only once, so that a reset doesn't wait for a cluster that is gone.
+    await readConfiguration(client, READ_TIMEOUT_MS);
     const manifest = manifestFlags(process.files, 'etcd');
-    const ownUrls = (flag: string, port: number): string[] =>
-      manifest[flag]?.split(',') ?? [`https://${process.network.addresses[0]!}:${port}`];
-    // Also try this node's own etcd member, because a cluster that has just started has no mirror pods to get the endpoints from.
-    const endpoints = [...(await etcdEndpoints(client)), ...ownUrls('advertise-client-urls', 2379)];
-    const list = await etcdMembers(waiter, endpoints).list();
-    const own = list.find(({ peerUrls }) => ownUrls('initial-advertise-peer-urls', 2380).some((url) => peerUrls.includes(url)));
+    const ownPeerUrls = manifest['initial-advertise-peer-urls']?.split(',') ?? [`https://${process.network.addresses[0]!}:2380`];
+    const list = await etcdMembers(waiter, await awaitEtcdEndpoints(waiter, client)).list();
+    const own = list.find(({ peerUrls }) => ownPeerUrls.some((url) => peerUrls.includes(url)));
     const voters = list.filter((member) => member !== own && !member.isLearner);
     // The last voting member can't be removed, so only its data is deleted.
     if (!own || voters.length === 0) return;

@@ -13,7 +13,7 @@ import type { ApiObject } from '../api-objects.ts';
 import { addControlPlaneMarks, controlPlaneTaints } from '../node-marks.ts';
 import { bootstrapTokenObjects, bootstrapTokenSecret, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
-import { clusterServer } from '../configuration.ts';
+import { clusterRelease, clusterServer } from '../configuration.ts';
 import { PKI_DIRECTORY, readCa } from '../pki.ts';
 import { newToken } from '../tokens.ts';
 import type { InitPhase, InitRun } from './plan.ts';
@@ -111,8 +111,11 @@ export const bootstrapToken: InitPhase = {
   async run(run) {
     const { crypto, clock, stdout } = run.process;
     if (!run.flags.on('skip-token-print')) await stdout.write(`[bootstrap-token] Using token: ${run.token}\n`);
+    const kubeletAccess = clusterRelease(run.cluster).has('kubeadmBindsKubeletClient')
+      ? '[bootstrap-token] Configured RBAC rules to allow the API server kubelet client certificate to access the kubelet API\n'
+      : '';
     await stdout.write(
-      `[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\n[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\n[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\n[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n`,
+      `[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\n[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\n[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\n${kubeletAccess}[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n`,
     );
     const ca = { certificate: await caOf(run) };
     await run.changes.apply(run.client, [

@@ -10,10 +10,9 @@ import { PKI_DIRECTORY, readOrCreateClusterPki } from '../pki.ts';
 import { provisionControlPlane } from '../provision.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import { newManifests } from '../upgrade/static-pods.ts';
-import { NotYet } from '../waiter.ts';
 import { checkSharedCertificates, joinEtcd } from './control-plane.ts';
 import { bootstrapClient } from './discovery.ts';
-import { etcdEndpoints, etcdMembers } from './etcd-members.ts';
+import { awaitEtcdEndpoints, etcdMembers } from './etcd-members.ts';
 import { DISCOVERY_FLAGS, ENDPOINT_USAGE, type JoinPhase, type JoinRun } from './plan.ts';
 
 const FLAGS = 'config control-plane dry-run';
@@ -120,17 +119,10 @@ export const controlPlanePrepare: JoinPhase = {
 };
 
 /** Waits for etcd's endpoints. They're read from etcd's mirror pods, which a cluster that has just started may not have yet. */
-async function awaitEtcdEndpoints({ process, waiter }: JoinRun): Promise<string[]> {
+async function endpointsOf({ process, waiter }: JoinRun): Promise<string[]> {
   const client = clientAt(process, ADMIN_CONF);
   try {
-    return await waiter.until(
-      { limit: 'kubernetesAPICall', failure: 'could not retrieve the list of etcd endpoints', level: 4 },
-      async () => {
-        const endpoints = await etcdEndpoints(client);
-        if (endpoints.length === 0) throw new NotYet('found no etcd pods');
-        return endpoints;
-      },
-    );
+    return await awaitEtcdEndpoints(waiter, client);
   } finally {
     client.close();
   }
@@ -145,7 +137,7 @@ export const checkEtcd: JoinPhase = {
     if ((await run.cluster()).etcd.kind !== 'local') return process.stdout.write('[check-etcd] Skipping etcd check in external mode\n');
     return changes.perform('check that the etcd cluster is healthy', async () => {
       await process.stdout.write('[check-etcd] Checking that the etcd cluster is healthy\n');
-      const endpoints = await awaitEtcdEndpoints(run);
+      const endpoints = await endpointsOf(run);
       // When resuming an interrupted join, don't check this node's own etcd member. It might be down until the next phase starts the
       // kubelet.
       const isResumed = process.files.stat(`${MANIFESTS_DIRECTORY}/etcd.yaml`) !== undefined;
@@ -161,7 +153,7 @@ async function addEtcdMember(run: JoinRun): Promise<void> {
   if (cluster.etcd.kind !== 'local')
     return process.stdout.write('[control-plane-join] Using external etcd - no local stacked instance added\n');
   return changes.perform('add a member to the etcd cluster and write its static Pod manifest', async () => {
-    await joinEtcd(process, cluster, node, await awaitEtcdEndpoints(run), run.waiter, run.patches);
+    await joinEtcd(process, cluster, node, await endpointsOf(run), run.waiter, run.patches);
   });
 }
 

@@ -7,15 +7,18 @@ import { CommandError } from '../command-error.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { NotYet, withContext, type Waiter } from '../waiter.ts';
 
-const CALL_TIMEOUT_MS = 10_000;
+const CALL_TIMEOUT_MS = 2_000;
 
 const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
 
-/** Returns the etcd members' client URLs, from the annotations of their mirror pods. */
-export async function etcdEndpoints(client: RestClient): Promise<string[]> {
-  const { items } = await client.list(resources.pods, { namespace: 'kube-system', labelSelector: 'component=etcd,tier=control-plane' });
-  return (items as Pod[]).flatMap(({ metadata }) => metadata.annotations?.[ENDPOINT_ANNOTATION]?.split(',') ?? []);
-}
+/** Waits until the API server lists an etcd mirror pod, and returns the members' client URLs from the pods' annotations. */
+export const awaitEtcdEndpoints = (waiter: Waiter, client: RestClient): Promise<string[]> =>
+  waiter.until({ limit: 'kubernetesAPICall', failure: 'could not retrieve the list of etcd endpoints', level: 4 }, async () => {
+    const { items } = await client.list(resources.pods, { namespace: 'kube-system', labelSelector: 'component=etcd,tier=control-plane' });
+    const endpoints = (items as Pod[]).flatMap(({ metadata }) => metadata.annotations?.[ENDPOINT_ANNOTATION]?.split(',') ?? []);
+    if (endpoints.length === 0) throw new NotYet('found no etcd pods');
+    return endpoints;
+  });
 
 /** A client for etcd's membership API. Each call tries the endpoints in order until one responds. */
 export interface EtcdMembers {
@@ -104,7 +107,7 @@ export function etcdMembers(waiter: Waiter, endpoints: readonly string[]): EtcdM
     waiter.until({ limit: 'etcdAPICall', note: 'Failed to sync etcd endpoints', failure: 'error syncing endpoints with etcd' }, list);
   // Each attempt at a change lists the members first, because an earlier attempt may have succeeded without a response.
   return {
-    list,
+    list: sync,
     async voterEndpoints(exempt) {
       const voters = (await sync()).filter(({ isLearner, name }) => !isLearner && name !== exempt);
       return voters.flatMap(({ clientUrls }) => clientUrls);

@@ -2,12 +2,15 @@
 import { isNotFound } from '#apimachinery';
 import { resources, type Resource } from '#client';
 import { releaseOf } from '#releases';
-import { formatDuration } from '#stdlib';
+import { formatDuration, isObject } from '#stdlib';
+import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { coreDnsObjects, coreDnsOfRelease } from '../addons/coredns.ts';
 import { kubeProxyDaemonSet } from '../addons/kube-proxy.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
+import { CommandError } from '../command-error.ts';
 import { renewAll } from '../commands/certs.ts';
 import { confirm } from '../commands/command.ts';
+import { deprecationsOf } from '../configuration-file.ts';
 import { imageOf } from '../configuration.ts';
 import { isKubeletConfigObject } from '../init/cluster-phases.ts';
 import { readCa } from '../pki.ts';
@@ -167,6 +170,24 @@ async function replaceCoreDns(run: UpgradeRun): Promise<void> {
   await run.changes.apply(run.client, [await run.patches.applyTo('corednsdeployment', scaled)]);
 }
 
+/** Writes the default `mode` into kube-proxy's configuration if it names none, and warns about a deprecated one. */
+async function setProxyMode({ process, client }: UpgradeRun): Promise<void> {
+  const release = releaseOf(process);
+  if (!release.has('kubeadmSetsProxyMode')) return;
+  const { data } = await client().get(resources.configmaps, 'kube-proxy', 'kube-system');
+  let config: unknown;
+  try {
+    config = readYaml(data?.['config.conf'] ?? '');
+  } catch (error) {
+    throw error instanceof YamlError ? new CommandError(`failed to get component configs: ${error.message}`) : error;
+  }
+  if (!isObject(config)) throw new CommandError('unexpected error when reading kube-proxy ConfigMap: config.conf key value pair missing');
+  for (const warning of deprecationsOf(release, config)) await process.stderr.write(`W ${warning}\n`);
+  if (config['mode']) return;
+  const patch = { data: { 'config.conf': writeYaml({ ...config, mode: 'iptables' }) } };
+  await client().patch(resources.configmaps, 'kube-proxy', 'kube-system', 'strategic', patch);
+}
+
 /** Updates an add-on's image once every control plane node has been upgraded. An add-on that was deleted isn't recreated. */
 async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, shown: string): Promise<void> {
   const { stdout, stderr } = run.process;
@@ -183,6 +204,7 @@ async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, s
     if (nodes)
       return stdout.write(`[upgrade/addon] Skipping upgrade of addons because control plane instances [${nodes}] have not been upgraded\n`);
     try {
+      if (name === 'kube-proxy') await setProxyMode(run);
       if (name === 'coredns' && run.patches.has('corednsdeployment')) await replaceCoreDns(run);
       else if (name === 'kube-proxy' && run.patches.has('kubeproxydaemonset'))
         await run.changes.apply(run.client, [await run.patches.applyTo('kubeproxydaemonset', kubeProxyDaemonSet(cluster))]);

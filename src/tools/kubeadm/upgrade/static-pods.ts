@@ -6,7 +6,7 @@ import type { Pod } from '#api';
 import { deepEqual } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
-import { fileNameTime, formatDuration, unifiedDiff } from '#stdlib';
+import { errorMessage, fileNameTime, formatDuration, unifiedDiff } from '#stdlib';
 import { readYaml, YamlError } from '#stdlib/yaml';
 import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
@@ -77,7 +77,11 @@ async function awaitRestart(replacement: Replacement, name: string, oldHash: str
   const labelSelector = `component=${name}`;
   let count: number | undefined;
   await waiter.until(WAIT, async () => {
-    const pods = (await client.list(resources.pods, { namespace: 'kube-system', labelSelector })).items as Pod[];
+    const { items } = await client.list(resources.pods, { namespace: 'kube-system', labelSelector }).catch(async (error: unknown) => {
+      await stdout.write(`[apiclient] Error getting Pods with label selector "${labelSelector}" [${errorMessage(error)}]\n`);
+      throw error;
+    });
+    const pods = items as Pod[];
     if (pods.length !== count) await stdout.write(`[apiclient] Found ${pods.length} Pods for label selector ${labelSelector}\n`);
     count = pods.length;
     if (count === 0) throw new NotYet(`no Pod has the label ${labelSelector}`);

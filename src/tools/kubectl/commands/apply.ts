@@ -20,6 +20,7 @@ import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { lazyPart } from '../lazy-parts.ts';
 import { readManifests, withoutResourceVersion, type Manifest } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
+import { mergeLocally } from '../patches.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { nameInFile, namespaceOfObject, refuseAllWithSelector, resourceOfObject, throwCollected, type Target } from '../targets.ts';
 import { waitUntilGone } from '../waiting.ts';
@@ -94,7 +95,7 @@ const conflicts = (patch: unknown, live: KubeObject): boolean =>
 
 async function patchLive(applying: Applying, target: Target, modified: KubeObject, live: KubeObject): Promise<Applied> {
   const { session, flags } = applying.invocation;
-  if (applying.dryRun === 'client' && !session.release.has('dryRunSaysUnchanged')) return { object: live, result: 'configured' };
+  if (applying.dryRun === 'client' && !session.release.has('dryRunMerges')) return { object: live, result: 'configured' };
   let current = live;
   for (let attempt = 0; ; attempt++) {
     const { patch, contentType } = threeWayPatch(modified, current);
@@ -103,7 +104,7 @@ async function patchLive(applying: Applying, target: Target, modified: KubeObjec
       throw new CommandError(
         `error when patching "${target.source ?? ''}": patch:\n${writeYaml(patch)}\nconflicts with changes made from original to current, and --overwrite is false`,
       );
-    if (applying.dryRun === 'client') return { object: current, result: 'configured' };
+    if (applying.dryRun === 'client') return { object: mergeLocally(current, patch), result: 'configured' };
     try {
       const object = await session.json<KubeObject>({
         method: 'PATCH',

@@ -129,6 +129,8 @@ async function run(invocation: Invocation): Promise<void> {
 
 export const deleteCommand: Command = {
   name: 'delete',
+  suggestFor: ['rm'],
+  changes: { moreSuggestions: { suggestFor: ['rm', 'remove'] } },
   short: 'Delete objects and, by default, the objects that they own',
   group: 'Basic Commands (Intermediate)',
   usage: '([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',

@@ -74,6 +74,7 @@ async function run(invocation: Invocation): Promise<void> {
 
 export const describe: Command = {
   name: 'describe',
+  changes: { moreSuggestions: { suggestFor: ['inspect'] } },
   short: "Summarize an object's settings, state and recent events",
   group: 'Troubleshooting and Debugging Commands',
   usage: '(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',

@@ -1,12 +1,12 @@
 /** `kubectl exec` runs a command in a container over a WebSocket. Each message's first byte says which stream it belongs to. */
 import type { Status } from '#apimachinery';
-import { forwardInput } from '#host';
+import { forwardInput, type ByteReader } from '#host';
 import { isPodTerminal } from '#rules';
 import { encodePercent } from '#stdlib';
 import { defineFlag, filenameFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, RemoteExitError, UsageError } from '../errors.ts';
-import { containerOf, podOf, podTimeoutMs } from '../pods.ts';
+import { containerToEnter, podOf, podTimeoutMs } from '../pods.ts';
 import { pathWithQuery, errorOfResponse, type Session } from '../session.ts';
 import { groupResource } from '../discovery.ts';
 import { readTargets } from '../targets.ts';
@@ -41,6 +41,7 @@ export async function runRemote(
   path: string,
   query: readonly (readonly [string, string])[],
   streams: { stdin: boolean; tty: boolean },
+  input: ByteReader = session.process.stdin,
 ): Promise<number> {
   const { process } = session;
   const text = query.map(([name, value]) => `${name}=${encodePercent(value)}`).join('&');
@@ -60,7 +61,7 @@ export async function runRemote(
   const { duplex } = response;
   pingWhileOpen(process.clock, duplex);
   const encoder = new TextEncoder();
-  const stopInput = forwardInput(process, streams, (message) => {
+  const stopInput = forwardInput({ stdin: input }, streams, (message) => {
     if ('stdin' in message) return duplex.send(frame(STDIN, message.stdin));
     if ('stdinEnd' in message) return duplex.send(new Uint8Array([CLOSE, STDIN]));
     return duplex.send(frame(RESIZE, encoder.encode(JSON.stringify({ Width: message.resize.columns, Height: message.resize.rows }))));
@@ -110,7 +111,7 @@ async function run(invocation: Invocation): Promise<void> {
   // Older releases leave it to the server to validate the container name.
   const named = flags.text('container');
   const isLeftToServer = named !== '' && !session.release.has('wrongContainerListsNames');
-  const container = isLeftToServer ? named : await containerOf(session, pod, named, flags.on('quiet'));
+  const container = isLeftToServer ? named : await containerToEnter(session, pod, named, flags.on('quiet'));
   const stdin = flags.on('stdin');
   const tty = await terminalFor(session, { stdin, tty: flags.on('tty'), quiet: flags.on('quiet') });
   const query: [string, string][] = [

@@ -315,6 +315,8 @@ async function run(invocation: Invocation): Promise<void> {
 
 export const get: Command = {
   name: 'get',
+  suggestFor: ['list', 'ps'],
+  changes: { moreSuggestions: { suggestFor: ['list', 'ls'] } },
   short: 'List objects, or print them in full',
   long: "List objects, or print them in full.\n\n Give a type to list its objects, and add names or -l to pick some. kubectl looks in your context's namespace unless you pass -n or -A. 'kubectl api-resources' lists the types.\n\n The table is only a summary. '-o yaml' shows the whole object, and '-o jsonpath' picks single fields for a script.",
   group: 'Basic Commands (Intermediate)',

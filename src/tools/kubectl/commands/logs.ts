@@ -1,11 +1,14 @@
 /** `kubectl logs` prints or follows the logs of one or more containers and pods. */
 import type { Pod } from '#api';
+import { StatusError } from '#apimachinery';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
 import { CommandError, UsageError, isPrintableError } from '../errors.ts';
 import { containerNames, containerOf, podOf, podsOf, podsOfWorkload, podTimeoutMs } from '../pods.ts';
 import type { Session } from '../session.ts';
+
+const RETRY_INTERVAL_MS = 1_000;
 
 interface Source {
   readonly pod: Pod;
@@ -98,13 +101,33 @@ async function copyLog(invocation: Invocation, { pod, container }: Source): Prom
   if (rest) await session.out(`${prefix}${rest}`);
 }
 
+/** Prints each refusal, such as that of a container that is still being created, and tries again until --pod-running-timeout. */
+async function followWithRetries(invocation: Invocation, source: Source): Promise<void> {
+  const { session, flags } = invocation;
+  const { clock } = session.process;
+  const deadlineMs = clock.monotonicMs() + podTimeoutMs(flags);
+  do {
+    try {
+      return await copyLog(invocation, source);
+    } catch (error) {
+      if (isPrintableError(error)) await session.err(`${(error as Error).message}\n`);
+      if (!(error instanceof StatusError)) throw error;
+    }
+    await clock.sleep(RETRY_INTERVAL_MS);
+  } while (clock.monotonicMs() < deadlineMs);
+  throw new CommandError('context deadline exceeded');
+}
+
 /** With --ignore-errors, prints a log's error to standard output and continues. */
 async function copyOrPrintError(invocation: Invocation, source: Source): Promise<void> {
+  const { session, flags } = invocation;
+  if (flags.on('follow') && !flags.on('ignore-errors') && session.release.has('logsRetriesFollow'))
+    return followWithRetries(invocation, source);
   try {
     await copyLog(invocation, source);
   } catch (error) {
-    if (!invocation.flags.on('ignore-errors') || !isPrintableError(error)) throw error;
-    await invocation.session.out(`error: ${(error as Error).message}\n`);
+    if (!flags.on('ignore-errors') || !isPrintableError(error)) throw error;
+    await session.out(`error: ${(error as Error).message}\n`);
   }
 }
 

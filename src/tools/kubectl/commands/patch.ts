@@ -1,15 +1,5 @@
 /** kubectl patch and kubectl scale. */
-import {
-  applyJsonPatch,
-  applyMergePatch,
-  applyStrategicMergePatch,
-  decodeJsonPatch,
-  deepEqual,
-  reasonOf,
-  type JsonObject,
-  type KubeObject,
-} from '#apimachinery';
-import { patchSchemaOf } from '#api';
+import { applyJsonPatch, applyMergePatch, decodeJsonPatch, deepEqual, reasonOf, type KubeObject } from '#apimachinery';
 import { quoteGo } from '#stdlib';
 import { readAll, type Process } from '#host';
 import { resolvePath } from '#shell';
@@ -20,7 +10,7 @@ import { CommandError, ErrorList } from '../errors.ts';
 import { InvalidYamlError, parseDocuments } from '../documents.ts';
 import { printedName } from '../discovery.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { PATCH_TYPES, patchFlags, report, sendPatch } from '../patches.ts';
+import { mergeLocally, PATCH_TYPES, patchFlags, report, sendPatch } from '../patches.ts';
 import { fetchInfos, getObject, readTargets, throwCollected, type Info } from '../targets.ts';
 import { patchChangeCause, recordFlag } from '../record.ts';
 
@@ -47,9 +37,7 @@ function readPatch(text: string): unknown {
 function patchLocally(object: KubeObject, type: string, text: string): KubeObject {
   const [patch] = parseDocuments(text, 'patch');
   if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(patch)) as KubeObject;
-  const schema = patchSchemaOf(object);
-  if (type === 'merge' || !schema) return applyMergePatch(object, patch) as KubeObject;
-  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, schema) as unknown as KubeObject;
+  return type === 'merge' ? (applyMergePatch(object, patch) as KubeObject) : mergeLocally(object, patch);
 }
 
 async function runPatch(invocation: Invocation): Promise<void> {
@@ -117,6 +105,12 @@ async function waitForReplicas({ session, flags }: Invocation, info: Info, repli
   }
 }
 
+/** Returns the object that `scale -o` prints. kubectl doesn't know where a custom resource keeps its count, so it leaves that as it was. */
+function scaledObject({ session }: Invocation, { resource, object }: Info, replicas: number): KubeObject {
+  const isUpdated = session.release.has('scalePrintsNewReplicas') && ['', 'apps'].includes(resource.group);
+  return isUpdated ? (applyMergePatch(object, { spec: { replicas } }) as KubeObject) : object;
+}
+
 async function runScale(invocation: Invocation): Promise<void> {
   const { flags } = invocation;
   if (!flags.given('replicas')) throw new CommandError('required flag(s) "replicas" not set');
@@ -149,7 +143,7 @@ async function runScale(invocation: Invocation): Promise<void> {
         if (dryRun === 'none' && flags.durationMs('timeout') > 0) await waitForReplicas(invocation, info, replicas);
         await patchChangeCause(invocation, info);
       }
-      await report(invocation, info, info.object, 'scaled');
+      await report(invocation, info, scaledObject(invocation, info, replicas), 'scaled');
     } catch (error) {
       errors.push(error);
     }

@@ -1,4 +1,5 @@
 /** `kubectl proxy` runs a local HTTP server that forwards requests to the API server with kubectl's credentials. */
+import { klogLine } from '#client';
 import { header, listenHttp, NetworkError, type HttpAnswer, type IncomingRequest } from '#host';
 import { restartOnResume } from '#shell';
 import { errorMessage, loadRegexps, PatternError, type Pattern } from '#stdlib';
@@ -9,11 +10,15 @@ import { CommandError } from '../errors.ts';
 /** Headers that apply to a single hop and aren't forwarded. */
 const UNFORWARDED_HEADERS = ['connection', 'host', 'authorization', 'content-length', 'transfer-encoding', 'keep-alive'];
 
+const RELAXED_FILTER = 'Request filter has been relaxed, your proxy may be vulnerable to attacks, please be cautious';
+
 /** Whether a text matches one of the patterns of a flag. */
 type Filter = (flag: 'accept-hosts' | 'accept-paths' | 'reject-paths' | 'reject-methods', text: string) => boolean;
 
 /** Compiles the filter flags. Throws CommandError for a malformed pattern. */
 async function readFilter({ session, flags }: Invocation): Promise<Filter> {
+  if (session.release.has('proxyWarnsOfRelaxedFilter') && (!flags.text('reject-paths') || !flags.text('reject-methods')))
+    await session.err(klogLine('warning', session.nowMs(), session.process.pid, 'proxy.go:182', RELAXED_FILTER));
   const regexps = await session.process.load(loadRegexps);
   const compile = (source: string): Pattern => {
     try {

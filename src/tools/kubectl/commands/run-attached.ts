@@ -11,7 +11,7 @@ import { CommandError, RemoteExitError } from '../errors.ts';
 import { toJson } from '../printers/json.ts';
 import type { Session } from '../session.ts';
 import { waitFor } from '../waiting.ts';
-import { attachOrPrintLog } from './attach.ts';
+import { attachOrPrintLog, printEarlierLog } from './attach.ts';
 import { fromNamespace, type DeleteOptions } from '../deletion.ts';
 
 interface CreatedPod {
@@ -75,7 +75,9 @@ export async function attachToNew(invocation: Invocation, wanted: KubeObject, de
   const restart = flags.text('restart');
   try {
     const pod = await waitForPod(session, createdPod, timeoutMs, (one) => isReady(one) || isPodTerminal(one));
-    await attachOrPrintLog(invocation, pod, pod.spec!.containers[0]!.name, isPodTerminal(pod));
+    const [container, hasEnded] = [pod.spec!.containers[0]!.name, isPodTerminal(pod)];
+    const sinceTime = !hasEnded && session.release.has('runPrintsEarlierLog') ? await printEarlierLog(session, pod, container) : undefined;
+    await attachOrPrintLog(invocation, pod, container, hasEnded, sinceTime);
     if (restart === 'Always' || flags.on('leave-stdin-open')) return;
     // With OnFailure, a failed container restarts, so only success ends the wait.
     await awaitExit(session, createdPod, timeoutMs, restart === 'Never' ? isPodTerminal : ({ status }) => status?.phase === 'Succeeded');

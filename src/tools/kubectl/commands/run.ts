@@ -7,6 +7,7 @@ import { CommandError, UsageError } from '../errors.ts';
 import type { Flags, FlagSpec } from '../flags.ts';
 import { overrideFlags, withOverrides } from '../overrides.ts';
 import { createGenerated, generatedMetadata, generatorFlags, createWithoutPrinting } from './create/generate.ts';
+import { detachKeysFlag } from './detach-keys.ts';
 import { attachToNew } from './run-attached.ts';
 import { cascadeFlag, readDeleteOptions } from '../deletion.ts';
 import { recordFlag, withChangeCause } from '../record.ts';
@@ -154,6 +155,7 @@ export const run: Command = {
     defineFlag('stdin', 'bool', 'Give the container a standard input, and connect yours to it.', { short: 'i' }),
     defineFlag('tty', 'bool', 'Use a terminal, as an interactive shell needs. Combine it with -i.', { short: 't' }),
     defineFlag('attach', 'bool', 'Connect your terminal once the container runs. -i turns this on.'),
+    detachKeysFlag,
     defineFlag('rm', 'bool', 'Clean up the pod when your attached session ends.'),
     defineFlag('quiet', 'bool', "Hide kubectl's own notices.", { short: 'q' }),
     defineFlag('leave-stdin-open', 'bool', 'If true, keep stdin open after the first attach ends.'),

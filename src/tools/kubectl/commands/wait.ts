@@ -100,8 +100,9 @@ async function run(invocation: Invocation): Promise<void> {
 
 export const wait: Command = {
   name: 'wait',
+  suggestFor: ['list', 'ps'],
   short: 'Block until objects reach a state, such as Ready (experimental)',
-  changes: { waitIsStable: { short: 'Block until objects reach a state, such as Ready' } },
+  changes: { moreSuggestions: { suggestFor: [] }, waitIsStable: { short: 'Block until objects reach a state, such as Ready' } },
   group: 'Advanced Commands',
   usage:
     "([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",

@@ -1,5 +1,5 @@
 /** `kubectl describe node` shows conditions, capacity, and the requests and limits of the node's pods. */
-import { addQuantity, ageOf, formatQuantity, parseQuantity, zeroQuantity, type Quantity } from '#apimachinery';
+import { addQuantity, ageOf, formatQuantity, parseQuantity, StatusError, zeroQuantity, type Quantity } from '#apimachinery';
 import type { Lease, Node, Pod, Usage } from '#api';
 import type { Release } from '#releases';
 import { podTotals, taintText } from '#rules';
@@ -73,6 +73,37 @@ async function fetchLease(session: Session, name: string): Promise<Outline> {
   }
 }
 
+const POOLS_MAX = 10;
+
+interface ResourceSlice {
+  readonly spec: { readonly driver: string; readonly pool: { readonly name: string }; readonly devices?: readonly object[] | null };
+}
+
+/** Returns a table of the node's device pools. It's empty if the server refuses the list, for example because it has no such kind. */
+async function fetchPools(session: Session, name: string): Promise<Outline> {
+  if (!session.release.has('describeResourceSlices')) return [];
+  let slices: readonly ResourceSlice[];
+  try {
+    const request = {
+      method: 'GET',
+      path: '/apis/resource.k8s.io/v1/resourceslices',
+      query: { fieldSelector: `spec.nodeName=${name}` },
+    } as const;
+    slices = (await session.json<{ items: ResourceSlice[] }>(request)).items;
+  } catch (error) {
+    if (!(error instanceof StatusError)) throw error;
+    return [];
+  }
+  const keyOf = ({ spec }: ResourceSlice): string => `${spec.driver}/${spec.pool.name}`;
+  const keys = [...new Set(slices.map(keyOf))].sort();
+  const rows = keys.slice(0, POOLS_MAX).map((key) => {
+    const specs = slices.filter((slice) => keyOf(slice) === key).map(({ spec }) => spec);
+    return row(specs[0]!.driver, specs[0]!.pool.name, specs.length, specs.flatMap(({ devices }) => devices ?? []).length);
+  });
+  const more = keys.length > POOLS_MAX && `...and ${keys.length - POOLS_MAX} more pools`;
+  return rows.length === 0 ? [] : [header(['Driver', 'Pool', 'Slices', 'Devices']), rows, more];
+}
+
 /** Returns a node's roles, which come from its labels. */
 function rolesOf(node: Node): string {
   const prefix = 'node-role.kubernetes.io/';
@@ -107,6 +138,7 @@ export const describeNode: Description<Node> = async (node, context) => {
       Addresses: (status?.addresses ?? []).map(({ type, address }) => field(type, address)),
       'Capacity?': amountLines(status?.capacity),
       'Allocatable?': amountLines(status?.allocatable),
+      'Node-Local ResourceSlices?': await fetchPools(session, metadata.name),
       'System Info': {
         'Machine ID': info?.machineID,
         'System UUID': info?.systemUUID,

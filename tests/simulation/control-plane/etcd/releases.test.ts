@@ -8,6 +8,7 @@ import type { Process, Program } from '#host';
 import { RELEASE_VARIABLE, releaseNamed, type Minor } from '#releases';
 import { parseEtcdFlags } from '../../../../src/control-plane/etcd/command-line.ts';
 import { configOf } from '../../../../src/control-plane/etcd/config.ts';
+import { commands } from '../../../../src/tools/etcdctl/commands/index.ts';
 import { createEtcdCluster, memberName, type EtcdCluster } from '../../../unit/control-plane/etcd/etcd-cluster.ts';
 
 const programs = new Map<string, Program>([
@@ -112,6 +113,8 @@ describe('the cluster version', () => {
   });
 });
 
+const dataDirOf = (cluster: EtcdCluster): string => /--data-dir[= ](\S+)/.exec(cluster.flags(1, [1]).join(' '))![1]!;
+
 describe('etcdctl and etcdutl', () => {
   it('behave like their own release, whatever the server runs', async () => {
     const cluster = await clusterWithKeys(1);
@@ -147,6 +150,24 @@ describe('etcdctl and etcdutl', () => {
     const env = { ETCDCTL_API: '3' };
     expect(await run(cluster, '1.33', 'etcdctl get b', { env })).toBe('b\n3\n');
     expect(await run(cluster, '1.35', 'etcdctl get b', { env })).toMatch(/unrecognized environment variable.*\nb\n3\n/);
+  });
+
+  it('have new flags in etcd 3.7', async () => {
+    const cluster = await clusterWithKeys(1);
+    const cases: [string, before: RegExp, after: RegExp][] = [
+      ['etcdctl --help', /COMMANDS:/, /\n\nKey-value commands\n {2}compaction .*\n {2}del [^]*\n\nUtility commands\n {2}check /],
+      ['etcdctl get a z --stream --order=ASCEND', /unknown flag/, /^a\n2\nb\n3\n$/],
+      ['etcdctl get a z --stream --sort-by=VALUE', /unknown flag/, /does not support custom sort orders/],
+      ['etcdctl get a z --stream --min-mod-rev=2', /unknown flag/, /does not support revision filters/],
+      ['etcdctl get a --auth-jwt-token=x', /unknown flag/, /^Error: the lab doesn't support --auth-jwt-token/],
+      [`etcdutl defrag --data-dir=${dataDirOf(cluster)} --timeout=2s`, /unknown flag/, /"timeout"\}\npanic: failed to open database\n$/],
+    ];
+    for (const [line, before, after] of cases) {
+      expect(await run(cluster, '1.36', line), line).toMatch(before);
+      expect(await run(cluster, '1.37', line), line).toMatch(after);
+    }
+    const listed = (await run(cluster, '1.37', 'etcdctl --help')).match(/(?<=^ {2})[a-z-]+(?= +[A-Z])/gm);
+    expect(new Set(listed)).toEqual(new Set(commands.map(({ name }) => name.split(' ')[0])));
   });
 
   it('keep a range whose deletion is interrupted', async () => {

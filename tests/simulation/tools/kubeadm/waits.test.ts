@@ -129,6 +129,40 @@ test('an upgrade waits for a new hash and the phase Running, and for nothing els
     await student.sh('sleep 60; kubectl replace -f saved.json', LIMIT_MS);
   });
 
+  await step("restores etcd's manifest if the new etcd starts but fails its health check, and gives each call 2 s", async () => {
+    const config = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: UpgradeConfiguration\ntimeouts: {etcdAPICall: 1s}';
+    await student.sh(withInput('ssh control-plane tee upgrade.yaml', config));
+    const silentAddress = '{name: advertise-client-urls, value: \\"https://10.0.0.99:2379\\"}';
+    await student.sh(editConfiguration(`sub("  local:\\n"; "  local:\\n    extraArgs: [${silentAddress}]\\n")`));
+    const { text, seconds } = await plane(`${apply} --config upgrade.yaml`);
+    expect(text).toContain('Failed to healthcheck etcd: timeout waiting for etcd cluster to be available\n');
+    expect(text).toMatch(/Etcd was rolled back and is now available\n.*fatal error upgrading local etcd cluster, rolled the state back/);
+    // Ten checks of 2 s each are 15 s apart. The rest is two restarts.
+    expect(seconds).toBeGreaterThan(155);
+    expect(seconds).toBeLessThan(225);
+    expect(await images()).toContain('etcd:3.6.5-0');
+    await student.sh('sleep 60; kubectl replace -f saved.json', LIMIT_MS);
+  });
+
+  await step("lists etcd's pods again for a minute, and prints each failed list of a component's pods", async () => {
+    const [group, kubeconfig] = ['--group=system:authenticated', '--kubeconfig=/root/reader.conf'];
+    await student.sh(`kubectl create clusterrole get --verb=get --resource=pods,configmaps,nodes`);
+    await student.sh(`kubectl create clusterrole list --verb=list --resource=nodes`);
+    await student.sh(`for role in get list; do kubectl create clusterrolebinding $role --clusterrole=$role ${group}; done`);
+    await plane('kubeadm kubeconfig user --client-name=reader > /root/reader.conf');
+    const config = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: UpgradeConfiguration\napply: {kubernetesVersion: ${newest('1.35')}}\ntimeouts: {upgradeManifests: 40s}`;
+    await student.sh(withInput('ssh control-plane tee upgrade.yaml', config));
+    const phase = `kubeadm upgrade apply phase control-plane ${kubeconfig} --config upgrade.yaml`;
+    const { text, seconds } = await plane(phase);
+    expect(text).toContain('failed to create etcd client: could not retrieve the list of etcd endpoints: pods is forbidden');
+    expect(seconds).toBeCloseTo(60, -1);
+    await plane(`sed -i 's/apply: {/&etcdUpgrade: false, /' upgrade.yaml`);
+    expect((await plane(phase)).text).toMatch(
+      /(\[apiclient] Error getting Pods with label selector "component=kube-apiserver" \[pods is forbidden.*]\n){2}/,
+    );
+    await student.sh('sleep 60; kubectl delete clusterrolebinding get list', LIMIT_MS);
+  });
+
   await step("says that it couldn't read the pod of an API server that doesn't start", async () => {
     await student.sh(editConfiguration('sub("apiServer: {}"; "apiServer: {extraArgs: [{name: no-such-flag, value: x}]}")'));
     const { text } = await plane(apply);

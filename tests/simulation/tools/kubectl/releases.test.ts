@@ -4,6 +4,7 @@
 // @covers src/tools/kubectl/commands/describe.ts
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { MINORS, RELEASE_VARIABLE, releaseNamed, type Minor } from '#releases';
+import { openTypist } from '../../../terminal/typist.ts';
 import { resumedCluster, type Student } from '../../student.ts';
 
 let student: Student;
@@ -29,6 +30,13 @@ beforeAll(async () => {
 afterAll(() => student.lab.close());
 
 const ALIAS = `printf 'apiVersion: kubectl.config.k8s.io/v1beta1\\nkind: Preference\\naliases: [{name: p, command: get, prependArgs: [pod]}]' > rc`;
+const SLOW_START = '{"spec":{"initContainers":[{"name":"wait","image":"busybox","args":["sleep","8"]}]}}';
+const slice = (name: string, node: string): string => `---
+apiVersion: resource.k8s.io/v1
+kind: ResourceSlice
+metadata: {name: ${name}}
+spec: {driver: gpu.example.com, nodeName: ${node}, pool: {name: one, generation: 1, resourceSliceCount: 2}, devices: [{name: ${name}1}, {name: ${name}2}]}
+`;
 const AS_YAML = '--dry-run=client -o yaml';
 const AUTOSCALE = 'kubectl autoscale deployment app --max=3 --dry-run=server -o yaml';
 
@@ -117,6 +125,53 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
     /^--profile=legacy(?!.*SYS_PTRACE)/s,
     /SYS_PTRACE/,
   ],
+  [
+    '1.36',
+    `kubectl create deploy app --image=httpd -r 4 ${AS_YAML} | kubectl apply -f - --dry-run=client -o jsonpath='{.spec.replicas} {..containers[*].name}'`,
+    /\n1 nginx$/,
+    /\n4 httpd nginx$/,
+  ],
+  ['1.36', 'kubectl scale deploy app --replicas=7 --dry-run=client -o jsonpath={.spec.replicas}', /^1$/, /^7$/],
+  ['1.36', 'kubectl inspect; kubectl stats; kubectl ps', /^(?!.*(describe|top)).*\tget\n.*\twait/s, /\tdescribe\n.*\ttop\n(?!.*\tget)/s],
+  ['1.36', 'kubectl attach web --detach-keys=a -c none', /unknown flag/, /container none is not valid/],
+  [
+    '1.36',
+    `kubectl run early --attach --rm --restart=Never --image=busybox -- sh -c 'echo one; sleep 9; echo two'`,
+    /^two\npod/,
+    /^one\ntwo\npod/,
+  ],
+  [
+    '1.36',
+    `kubectl run slow --image=busybox --restart=Never --overrides='${SLOW_START}' -- echo up; sleep 2; kubectl logs -f slow -c slow; kubectl delete pod slow --now`,
+    /created\nError from server \(BadRequest\).*\npod/,
+    /created\n(container "slow" .* is waiting to start.*\n){2,}up\npod/,
+  ],
+  [
+    '1.36',
+    'kubectl run lost --image=lost.invalid/lost; sleep 2; kubectl logs -f lost --pod-running-timeout=3s; kubectl delete pod lost --now',
+    /created\nError from server/,
+    /created\n(container .*\n){3}error: context deadline exceeded/,
+  ],
+  [
+    '1.36',
+    'kubectl annotate pod web kubectl.kubernetes.io/default-container=a; kubectl exec web -- echo hi; kubectl annotate pod web kubectl.kubernetes.io/default-container-',
+    /\nhi\n/,
+    /container a is not valid for pod web out of: web/,
+  ],
+  [
+    '1.36',
+    `echo '${slice('a', 'worker-1')}${slice('b', 'worker-1')}${slice('c', 'control-plane')}' | kubectl apply -f -; kubectl describe node worker-1`,
+    /^(?!.*Node-Local).*System Info/s,
+    /Node-Local ResourceSlices:\n {2}Driver +Pool +Slices +Devices\n[ -]+\n {2}gpu.example.com +one +2 +4\nSystem Info/,
+  ],
+  ['1.37', 'kubectl top pod --field-selector=spec.nodeName=worker-1,metadata.name!=web', /^(?!NAME)/, /^NAME(?!.*\nweb).*\napp-/s],
+  ['1.37', `timeout 1 kubectl proxy --reject-paths=''`, /^Starting/, /^W.*Request filter has been relaxed.*\nStarting/],
+  [
+    '1.37',
+    `mkdir -p bin; printf '#!/bin/sh\\necho $KUBECTL_PATH' > bin/kubectl-me; chmod +x bin/kubectl-me; KUBECTL_PATH=old PATH=$PATH:~/bin kubectl me`,
+    /^old\n$/,
+    /^\/usr\/(local\/)?bin\/kubectl\n$/,
+  ],
   ['1.37', 'kubectl describe pod -n kube-system etcd-control-plane', /#success=1 #failure=8/, /successThreshold=1 failureThreshold=8/],
   ['1.37', 'kubectl explain pod.spec.dnsConfig --recursive --max-depth=1', /unknown flag/, /\n {2}options\t.*\n {2}searches\t/],
   ['1.37', 'kubectl explain pod --max-depth=1', /unknown flag/, /requires --recursive/],
@@ -142,6 +197,26 @@ it("doesn't take another group's DaemonSet for the built-in one when it drains",
   const drain = 'kubectl drain worker-1 --pod-selector=run=owned --dry-run=server';
   expect(await outputOn('1.33', drain)).toContain('cannot delete DaemonSet-managed');
   expect(await outputOn('1.34', drain)).toContain('evicting pod default/owned');
+});
+
+it('leaves a terminal session at the detach keys from 1.36 on, and the shell keeps running', async () => {
+  const typist = await openTypist(student.lab, (ms) => student.sh(`sleep ${ms / 1000}`), { columns: 200 });
+  const use = (minor: Minor): string => `export ${RELEASE_VARIABLE}=${releaseNamed(minor).version}; clear\r`;
+  const hint = "Session ended, resume using 'kubectl attach box -c box -n default -i -t' command";
+  await typist.type(use('1.36'), 'kubectl run box -it --leave-stdin-open --restart=Never --image=busybox\r', 15_000, 'word=kept\r');
+  expect(await typist.type('\x10', '\x11', 1_000)).toContain(hint);
+  const text = await typist.type('clear; kubectl attach box -it --detach-keys=q,ctrl-x\r', 1_000, 'echo q', 'u$word\r', 'q\x18', 1_000);
+  expect(text).toContain('\nqukept\n');
+  expect(text).toContain(hint);
+  expect(await typist.type('kubectl attach box -it --detach-keys=ctrl-1\r', 1_000)).toContain("detach keys: Unknown character: 'ctrl-1'");
+  expect(await typist.type(use('1.35'), 'kubectl attach box -it\r', 1_000, '\x10\x11\x03', 'echo $word$word\r')).toContain('keptkept');
+  typist.close();
+});
+
+it("refuses a kubeconfig's proxy instead of bypassing it", async () => {
+  const use = 'cp ~/.kube/config proxied; export KUBECONFIG=proxied';
+  const line = `${use}; kubectl config set-cluster $(kubectl config get-clusters | tail -1) --proxy-url=http://a; kubectl get pod web`;
+  expect(await output(line)).toMatch(/error: the lab doesn't support the proxy-url of cluster/);
 });
 
 it('writes a kuberc file that later commands follow', async () => {

@@ -85,6 +85,7 @@ export const SETUP: readonly ApiRequest[] = [
     roleRef: { kind: 'ClusterRole', name: 'reader' },
     subjects: [{ kind: 'User', name: 'reader' }],
   }),
+  create(PODS, 'ended', { spec: { containers: ['a', 'b'].map((name) => ({ name, image: 'nginx' })) } }),
 ];
 
 const spread = { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {}, matchLabelKeys: ['app'] };
@@ -96,6 +97,16 @@ const devices = { volumeDevices: [{ name: 'data', devicePath: '/dev/data' }] };
 const resized = { spec: { containers: [{ name: 'web', ...limits('1Gi') }] } };
 const token = create(inNamespace('serviceaccounts/default/token'), '', { metadata: { uid: 'other' }, spec: {} });
 const asTable = { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' };
+const asRow = (request: ApiRequest): ApiRequest => ({ ...request, headers: { ...request.headers, ...asTable } });
+const KERNEL = { kernelVersion: '6.1.0', architecture: 'arm64' };
+const ENDED = [
+  { name: 'a', state: { terminated: { exitCode: 0, reason: 'Completed' } } },
+  { name: 'b', state: { terminated: { exitCode: 1, reason: 'Error' } } },
+];
+const defaultIngressClass = create('/apis/networking.k8s.io/v1/ingressclasses', 'nginx', {
+  metadata: { name: 'nginx', annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' } },
+  spec: { controller: 'k8s.io/ingress-nginx' },
+});
 const slice = create(inNamespace('endpointslices', 'plain', '/apis/discovery.k8s.io/v1'), 'web', {
   addressType: 'IPv4',
   endpoints: [{ addresses: ['10.0.0.1'], hints: { forNodes: [{ name: 'one' }, { name: 'one' }] } }],
@@ -188,9 +199,16 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36' | '1.37', [name: s
     ['no Secrets column', { path: inNamespace('serviceaccounts'), headers: asTable }, /"cells":\["default","\w+"]/],
     ['PreferClose', service({ trafficDistribution: 'PreferClose' }), 'is deprecated'],
     ['label keys', pod({ nodeSelector: { 'a/b/c': 'd' } }), 'a valid label key must'],
+    [
+      "a failed container's reason in STATUS",
+      asRow(patch(`${PODS}/ended/status`, { status: { containerStatuses: ENDED } })),
+      '"0/2","Error"',
+    ],
     ["a broken rule's value", shirt, 'Invalid value: 7'],
   ],
   '1.36': [
+    ["a node's architecture", asRow(patch('/api/v1/nodes/one/status', { status: { nodeInfo: KERNEL } })), '"6.1.0 (arm64)"'],
+    ['the default IngressClass', asRow(defaultIngressClass), '"nginx (default)"'],
     ['the range of int32', sock, 'Checked value must be of type integer with format int32 in size'],
     ['externalIPs', service({ externalIPs: ['192.0.2.1'] }), 'spec.externalIPs is deprecated'],
     ["a digit starts a Service's name", create(inNamespace('services'), '1st', { spec: { ports: [{ port: 80 }] } }), /^201/],

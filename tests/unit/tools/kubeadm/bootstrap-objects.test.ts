@@ -1,6 +1,7 @@
 // @covers src/tools/kubeadm/addons/kube-proxy.ts
 import { describe, expect, it } from 'vitest';
 import { initObjects } from '../../../../src/tools/kubeadm/index.ts';
+import { apiServerRequests } from '../../../../src/tools/kubeadm/pki.ts';
 import { cluster, make, node, nowMs } from './provisioned.ts';
 
 describe('what kubeadm creates in the API', () => {
@@ -21,6 +22,7 @@ describe('what kubeadm creates in the API', () => {
       'ClusterRoleBinding/kubeadm:kubelet-bootstrap',
       'ClusterRoleBinding/kubeadm:node-autoapprove-bootstrap',
       'ClusterRoleBinding/kubeadm:node-autoapprove-certificate-rotation',
+      'ClusterRoleBinding/kubeadm:apiserver-kubelet-client',
       'ConfigMap/cluster-info',
       'Role/kubeadm:bootstrap-signer-clusterinfo',
       'RoleBinding/kubeadm:bootstrap-signer-clusterinfo',
@@ -39,5 +41,16 @@ describe('what kubeadm creates in the API', () => {
     ]);
     const service = objects.find((object) => object.kind === 'Service') as unknown as { spec: { clusterIP: string } };
     expect(service.spec.clusterIP).toBe('10.96.0.10');
+  });
+
+  it.each([
+    ['v1.34.3', ['kubeadm:cluster-admins'], undefined],
+    ['v1.35.6', [], { roleRef: { name: 'system:kubelet-api-admin' }, subjects: [{ kind: 'User', name: 'kube-apiserver-kubelet-client' }] }],
+  ])("on %s, gives the API server's kubelet certificate the groups %j, or else a binding", (kubernetesVersion, organizations, binding) => {
+    const { crypto, pki } = make();
+    const versioned = { ...cluster, kubernetesVersion };
+    const objects = initObjects(crypto, pki, versioned, node, 'abcdef.0123456789abcdef', nowMs);
+    expect({ binding: objects.find(({ metadata }) => metadata.name === 'kubeadm:apiserver-kubelet-client') }).toMatchObject({ binding });
+    expect(apiServerRequests(versioned, node).find(([name]) => name === 'apiserver-kubelet-client')?.[2]).toMatchObject({ organizations });
   });
 });

@@ -31,6 +31,10 @@ it('upgrades three control plane nodes and a worker node', async () => {
   const first = (line: string): Promise<string> => sh(on('control-plane-1', line));
   await sh(`${hereDocument('old.yaml', `${CLAIM}\n---\n${STATEFUL_SET}`)}\nkubectl apply -f old.yaml && kubectl rollout status sts db`);
   const podUid = await sh('kubectl get pod db-0 -o jsonpath={.metadata.uid}');
+  const proxyConfig = (): Promise<string> => sh(`kubectl get cm -n kube-system kube-proxy -o jsonpath='{.data.config\\.conf}'`);
+  const oldProxyConfig = await proxyConfig();
+  // Clusters that 1.1.0 of the lab stored lack this binding.
+  await sh('kubectl delete clusterrolebinding kubeadm:apiserver-kubelet-client && kubectl exec db-0 -- true');
 
   await step('plans the new images, and names the lab as the reason for a missing version', async () => {
     await first(install('1.37', 'kubeadm'));
@@ -54,6 +58,9 @@ it('upgrades three control plane nodes and a worker node', async () => {
     expect(await sh(SYSTEM_IMAGES)).toBe(
       'coredns:v1.14.6 etcd:3.7.0-0 kube-apiserver:v1.37.3 kube-controller-manager:v1.37.3 kube-proxy:v1.37.3 kube-scheduler:v1.37.3\n',
     );
+    expect(oldProxyConfig).toContain('\nmode: ""\n');
+    expect(await proxyConfig()).toBe(oldProxyConfig.replace('\nmode: ""\n', '\nmode: iptables\n'));
+    expect(await sh('kubectl get clusterrolebinding kubeadm:apiserver-kubelet-client')).toContain('system:kubelet-api-admin');
     expect(await sh('kubectl get pod db-0 -o jsonpath={.metadata.uid}')).toBe(podUid);
     expect(await sh('kubectl get pvc data -o jsonpath={.status.conditions[*].reason}')).toBe('NoPodsUsingPVC');
   });

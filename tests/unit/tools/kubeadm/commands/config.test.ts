@@ -35,6 +35,16 @@ describe('kubeadm', () => {
     ]);
   });
 
+  it.each([
+    ['1.35', '--allow-deprecated-api', /unknown flag/],
+    ['1.36', '--allow-deprecated-api=false', /uses a deprecated API spec.*\nok\n$/],
+    ['1.36', '--allow-deprecated-api', /^ok\n$/],
+  ] as const)('on %s, validates an older configuration with %s', async (version, flag, expected) => {
+    const { machine, run } = await controlPlane(version);
+    machine.files.write('/old.yaml', 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n');
+    expect((await run(`config validate --config /old.yaml ${flag}`)).text).toMatch(expected);
+  });
+
   it('migrates the arguments of an older configuration', async () => {
     const old = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n  extraArgs:\n    v: "4"\n';
     site.machine.files.write('/old.yaml', old);
