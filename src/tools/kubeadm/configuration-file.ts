@@ -101,9 +101,9 @@ export function ignoredParts(document: ConfigDocument): string[] {
 const IPVS_DEPRECATION =
   'The "KubeProxyConfiguration" field "mode" is set to "ipvs" which has been deprecated since version v1.35. For newer Linux kernel versions, we recommend using the "nftables" mode, which has been GA since v1.33. For older Linux kernel versions, you can use the "iptables" mode which is still the default one.';
 
-export function deprecationsOf(release: Release, { apiVersion, kind, mode }: ConfigDocument, allowsOldApi = false): string[] {
+export function deprecationsOf(release: Release, { apiVersion, kind, mode }: ConfigDocument): string[] {
   if (kind === 'KubeProxyConfiguration' && mode === 'ipvs' && release.has('kubeadmSetsProxyMode')) return [IPVS_DEPRECATION];
-  if (apiVersion !== V1BETA3 || allowsOldApi) return [];
+  if (apiVersion !== V1BETA3) return [];
   if (release.has('kubeadmV1beta3Removed')) return [removalWarning(V1BETA3, 'kubeadmV1beta3Removed')];
   return [`your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind!}"). Please use ${MIGRATE}`];
 }

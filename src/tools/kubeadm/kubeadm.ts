@@ -43,7 +43,7 @@ async function warnAboutUnused(
   ];
   const warnings = [
     ...used.filter((each) => isRemovedIn(releaseOf(process), each)).map((each) => removalWarning(each.name, each.until!)),
-    ...documents.flatMap((document) => deprecationsOf(releaseOf(process), document, flags.on('allow-deprecated-api'))),
+    ...documents.flatMap((document) => deprecationsOf(releaseOf(process), document)),
     ...documents.flatMap((document) => unknownFieldsError(document) ?? []),
     ...[...unused, ...documents.flatMap(ignoredParts)].map((part) => `${part} has no effect in the lab`),
   ];

@@ -76,6 +76,4 @@ export const KUBECTL_CHANGES = {
   runResumesLog: '1.37',
   /** `kubectl run` has new error messages, deprecates `-f`, and prints the pod before its Service. */
   runWithoutGenerators: '1.37',
-  /** `top pod --field-selector` selects by the pods' fields, instead of by those of their metrics. */
-  topSelectsByPodFields: '1.37',
 } as const satisfies Changes;

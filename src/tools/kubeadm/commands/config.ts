@@ -5,7 +5,13 @@ import { formatDuration, isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
-import { clusterConfigurationOf, readDocuments, unknownFieldsError, type ClusterConfigurationDocument } from '../configuration-file.ts';
+import {
+  clusterConfigurationOf,
+  deprecationsOf,
+  readDocuments,
+  unknownFieldsError,
+  type ClusterConfigurationDocument,
+} from '../configuration-file.ts';
 import { defaultClusterConfiguration, type ClusterConfiguration } from '../configuration.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
 import { imageList, pullImages } from '../images.ts';
@@ -145,10 +151,14 @@ async function migrate(invocation: Invocation): Promise<string> {
   return '';
 }
 
-function validate(invocation: Invocation): string {
-  const documents = readDocuments(invocation.process, invocation.flags.get('config'), 'config');
+async function validate(invocation: Invocation): Promise<string> {
+  const { process, flags } = invocation;
+  const release = releaseOf(process);
+  const documents = readDocuments(process, flags.get('config'), 'config');
+  if (release.has('kubeadmAllowDeprecatedFlag') && !flags.on('allow-deprecated-api'))
+    for (const warning of documents.flatMap((document) => deprecationsOf(release, document))) await process.stderr.write(`W ${warning}\n`);
   requireValid(documents.flatMap((document) => unknownFieldsError(document) ?? []));
-  validateInitDocuments(invocation.process, documents);
+  validateInitDocuments(process, documents);
   for (const document of documents) if (document.kind === 'JoinConfiguration') validateJoinDocument(document);
   return 'ok\n';
 }

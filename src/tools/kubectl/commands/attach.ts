@@ -1,7 +1,7 @@
 /** `kubectl attach` connects to the standard streams of a container's main process. */
 import type { Pod } from '#api';
 import { isPodTerminal } from '#rules';
-import { errorMessage, isoSeconds } from '#stdlib';
+import { errorMessage, isoNanoseconds } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, isPrintableError, UsageError } from '../errors.ts';
@@ -76,7 +76,8 @@ export async function printEarlierLog(session: Session, pod: Pod, container: str
     await session.err(`warning: couldn't fetch pre-attach logs: ${errorMessage(error)}\n`);
     return undefined;
   }
-  return session.release.has('runResumesLog') ? isoSeconds(session.nowMs()) : undefined;
+  // The real kubectl rounds down to the second. The lab's pods are so quick that this would repeat nearly every short command's output.
+  return session.release.has('runResumesLog') ? isoNanoseconds(session.nowMs()) : undefined;
 }
 
 /** Attaches to a new container according to -i and -t. If it has exited or attaching fails, prints its log from `sinceTime` instead. */

@@ -29,16 +29,10 @@ const queryOf = ({ flags }: Invocation): Record<string, string | undefined> => (
   fieldSelector: flags.text('field-selector') || undefined,
 });
 
-const selectsByPodFields = ({ session, flags }: Invocation): boolean =>
-  flags.text('field-selector') !== '' && session.release.has('topSelectsByPodFields');
-
-const selectedPods = async (invocation: Invocation, root: string): Promise<KubeObject[]> =>
-  (await invocation.session.json<{ items: KubeObject[] }>({ method: 'GET', path: `/api/v1/${root}`, query: queryOf(invocation) })).items;
-
 /** Explains to the user why there are no pod metrics. */
 async function explainNone(invocation: Invocation, root: string): Promise<void> {
   const { session } = invocation;
-  const items = await selectedPods(invocation, root);
+  const { items } = await session.json<{ items: KubeObject[] }>({ method: 'GET', path: `/api/v1/${root}`, query: queryOf(invocation) });
   for (const { metadata } of items) {
     const ageMs = Math.round(session.nowMs() - parseTime(String(metadata.creationTimestamp)));
     if (ageMs > METRICS_DELAY_MS)
@@ -58,11 +52,7 @@ async function metrics<T>(invocation: Invocation, what: 'node' | 'pod', path: st
   if (flags.on('use-protocol-buffers')) await session.err('Warning: --use-protocol-buffers has no effect here: metrics come as JSON\n');
   const groups = await session.discovery.groupVersions();
   if (!groups.includes('metrics.k8s.io/v1beta1')) throw new CommandError('Metrics API not available');
-  const found = await session.json<{ items?: T[] } & T>({
-    method: 'GET',
-    path: `/apis/metrics.k8s.io/v1beta1/${path}`,
-    query: selectsByPodFields(invocation) ? { labelSelector: query['labelSelector'] } : query,
-  });
+  const found = await session.json<{ items?: T[] } & T>({ method: 'GET', path: `/apis/metrics.k8s.io/v1beta1/${path}`, query });
   return found.items ?? [found];
 }
 
@@ -119,12 +109,7 @@ async function runPods(invocation: Invocation): Promise<void> {
   const { session, args, flags } = invocation;
   const everywhere = flags.on('all-namespaces');
   const root = everywhere ? 'pods' : `namespaces/${session.namespace}/pods`;
-  let pods = await metrics<PodMetrics>(invocation, 'pod', args[0] ? `${root}/${args[0]}` : root);
-  if (selectsByPodFields(invocation)) {
-    const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`;
-    const selected = new Set((await selectedPods(invocation, root)).map(keyOf));
-    pods = pods.filter((pod) => selected.has(keyOf(pod)));
-  }
+  const pods = await metrics<PodMetrics>(invocation, 'pod', args[0] ? `${root}/${args[0]}` : root);
   if (pods.length === 0) return explainNone(invocation, root);
   const withContainers = flags.on('containers');
   const by = flags.text('sort-by');

@@ -164,7 +164,12 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
     /^(?!.*Node-Local).*System Info/s,
     /Node-Local ResourceSlices:\n {2}Driver +Pool +Slices +Devices\n[ -]+\n {2}gpu.example.com +one +2 +4\nSystem Info/,
   ],
-  ['1.37', 'kubectl top pod --field-selector=spec.nodeName=worker-1,metadata.name!=web', /^(?!NAME)/, /^NAME(?!.*\nweb).*\napp-/s],
+  [
+    '1.37',
+    'kubectl run quick -i -q --rm --restart=Never --image=busybox -- wget -qO- app </dev/null 2>&1 | grep -e "<h1>" -e attach',
+    /^<h1>.*\nwarning: couldn't attach.*\n<h1>.*\n$/,
+    /^<h1>.*\nwarning: couldn't attach.*\n$/,
+  ],
   ['1.37', `timeout 1 kubectl proxy --reject-paths=''`, /^Starting/, /^W.*Request filter has been relaxed.*\nStarting/],
   [
     '1.37',

@@ -105,14 +105,17 @@ describe('etcdutl snapshot restore', () => {
   });
 });
 
-it('etcdutl defrag waits for etcd to stop, and then drops the compacted values', async () => {
-  const host = await startHost();
+it.each([
+  ['1.36', /^0 waiting for etcd to close and release its lock/],
+  ['1.37', /^0 $/],
+] as const)('on %s, etcdutl defrag waits for etcd to stop, and then drops the compacted values', async (version, output) => {
+  const host = await startHost(version);
   const etcd = await host.etcd('--heartbeat-interval=200');
   const client = host.client();
   for (const value of ['dropped', 'kept']) await host.settle(client.put({ key: 'a', value }));
   await host.settle(client.compact({ revision: 3 }));
   host.process.clock.after(1_200, () => etcd.child.kill('KILL'));
-  expect(await host.etcdutl('defrag --data-dir=default.etcd')).toMatch(/^0 waiting for etcd to close and release its lock/);
+  expect(await host.etcdutl('defrag --data-dir=default.etcd')).toMatch(output);
   expect(host.files.readText('/default.etcd/member/snap/db').match(/dropped|kept/g)).toEqual(['kept']);
   const { writeCount } = host.simulation.disk('workstation');
   expect([await host.etcdutl('defrag --data-dir=default.etcd'), host.simulation.disk('workstation').writeCount]).toEqual([
