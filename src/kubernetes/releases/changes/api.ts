@@ -33,6 +33,8 @@ export const API_CHANGES = {
   podSecurityTrustsUserNamespaces: '1.35',
   rewordsLabelErrors: '1.35',
   showsValueOfBrokenRule: '1.35',
+  /** A pod's STATUS names a container's failure, even if an earlier container has completed. */
+  podStatusPrefersFailure: '1.35',
   serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
   rewordsResizeErrors: '1.35',
@@ -45,6 +47,8 @@ export const API_CHANGES = {
   auditsAnyGroup: '1.36',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
+  marksDefaultIngressClass: '1.36',
+  nodeColumnsShowArchitecture: '1.36',
   definitionColumns: '1.37',
   requiresImageVolumeReference: '1.37',
   /** A projected volume has the sources `clusterTrustBundle` and `podCertificate`. The lab drops them with a warning. */

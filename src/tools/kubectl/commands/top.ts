@@ -152,6 +152,7 @@ const flags = [
 
 export const top: Command = {
   name: 'top',
+  changes: { moreSuggestions: { suggestFor: ['stats'] } },
   short: 'Show current CPU and memory usage, as metrics-server measures it',
   group: 'Cluster Management Commands',
   usage: '[options]',
