@@ -34,5 +34,11 @@ export const JOURNEY = named('page', 'journey');
 
 export const PACKAGE = named('page/scripts/package', 'package');
 
-/** Only `npm run test:long` runs these: a random user, and every lesson and every design of the drill on real workers. */
-export const LONG_RUNS = named('page', 'ui/random-user ui/features/course/learn/learn-path lab/drill/designs');
+/** A random user, and every lesson and every design of the drill on real workers. */
+export const LONG_PAGE_RUNS = named('page', 'ui/random-user ui/features/course/learn/learn-path lab/drill/designs');
+
+/** Every lesson and task on earlier Kubernetes releases. */
+export const EARLIER_RELEASES = named('simulation/lessons/content', 'earlier-releases.lessons earlier-releases.tasks');
+
+/** Only `npm run test:long` runs these. */
+export const LONG_RUNS = [...LONG_PAGE_RUNS, ...EARLIER_RELEASES];

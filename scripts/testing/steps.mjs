@@ -6,7 +6,7 @@ import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
-import { filesIn, JOURNEY, LONG_RUNS, PACKAGE, PROJECTS, SMOKE } from './selection.mjs';
+import { EARLIER_RELEASES, filesIn, JOURNEY, LONG_PAGE_RUNS, LONG_RUNS, PACKAGE, PROJECTS, SMOKE } from './selection.mjs';
 import { testsOf } from './tests-of.mjs';
 
 /**
@@ -89,7 +89,7 @@ const STEPS = [
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
   { name: 'lint', suite: 'full', commands: () => [[...LINT, '.']] },
   { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
-  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE) },
+  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE, ...LONG_RUNS) },
   {
     name: 'page',
     suite: 'full',
@@ -101,7 +101,8 @@ const STEPS = [
     workers: Math.max(3, CORES),
   },
   { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
-  { name: 'long-page', suite: 'long', project: 'page', files: LONG_RUNS, needs: [CHROMIUM], runsAlone: true },
+  { name: 'earlier-releases', suite: 'long', project: 'simulation', files: EARLIER_RELEASES },
+  { name: 'long-page', suite: 'long', project: 'page', files: LONG_PAGE_RUNS, needs: [CHROMIUM], runsAlone: true },
   {
     name: 'sim',
     suite: 'long',

@@ -383,7 +383,7 @@ async function onMachines(lesson: string, step: number) {
 }
 
 const download = (name: string): string =>
-  `ssh server 'curl -fsSLO https://dl.k8s.io/v1.35.7/bin/linux/amd64/${name} && install ${name} /usr/local/bin'`;
+  `ssh server 'curl -fsSLO https://dl.k8s.io/v1.37.3/bin/linux/amd64/${name} && install ${name} /usr/local/bin'`;
 
 test('it notices a unit that is only enabled, copied unchanged, or running with old files', async () => {
   const { after, finish, lab, settle, session } = await onMachines('control-plane-from-binaries', 3);

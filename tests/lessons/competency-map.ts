@@ -57,7 +57,7 @@ export function competencySection(lessons: readonly Tagged[], tasks: readonly Ta
   });
   return `## CKA competencies
 
-These are the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam, shortened from the CNCF's [curriculum](https://github.com/cncf/curriculum), version 1.35. The lessons and the ${tasks.length} [tasks](GUIDE.md#practice) are model-written, and none comes from an exam.
+These are the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam, shortened from the CNCF's [curriculum](https://github.com/cncf/curriculum), version 1.37. The lessons and the ${tasks.length} [tasks](GUIDE.md#practice) are model-written, and none comes from an exam.
 
 ${sections.join('\n')}`;
 }

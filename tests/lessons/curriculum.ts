@@ -11,7 +11,7 @@ export function curriculumPage(lessons: readonly Lesson[], tasks: readonly TaskH
 
 <!-- \`npm run chapter\` generates this file. -->
 
-Open a lesson with \`?lesson=ID&kubernetesVersion=1.35\`, and a task with \`task=ID\`. Leave the version out for those about upgrades, which choose their own.
+Open a lesson with \`?lesson=ID&kubernetesVersion=1.37\`, and a task with \`task=ID\`. A minor upgrade then starts at 1.36.
 
 ${lessonSection(lessons)}
 ${competencySection(lessons, tasks)}

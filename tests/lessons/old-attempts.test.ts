@@ -10,7 +10,7 @@ import { followStep } from '../../src/authoring/check/lessons/run-buttons.ts';
 const SENSITIVE = ['autoscaling', 'two-schedulers', 'nothing-is-overwritten', 'snapshot-and-restore', 'three-meanings-of-leader'];
 
 test.each(SENSITIVE)(`the Run buttons of %s work on ${UNVERSIONED}`, async (id) => {
-  const lesson = (await lessonOf(id))!;
+  const lesson = (await lessonOf(id, 'en', 0, UNVERSIONED))!;
   const learner = await beginLesson({ ...lesson, cluster: { ...lesson.cluster, kubernetesVersion: UNVERSIONED } });
   for (const at of lesson.steps.keys()) await followStep(learner, at, { onFinding: failOnFinding });
   closeLearner(learner);

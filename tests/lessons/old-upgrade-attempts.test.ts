@@ -79,6 +79,6 @@ test.each(sampleOf(POINTS))("today's text finishes an attempt after $passed step
   expect((await run(tab, 'kubectl get nodes')).match(/v1\.\S+/g)).toEqual(['v1.33.14', 'v1.33.14', 'v1.33.14']);
 
   await tab.settle(tab.course().reset());
-  expect(await run(tab, 'kubectl get nodes')).toContain('v1.35.');
+  expect(await run(tab, 'kubectl get nodes')).toContain('v1.36.');
   tab.lab.close();
 });

@@ -188,6 +188,16 @@ describe('an exam with tasks', () => {
     expect(await second.run('sleep 20; kubectl get --raw /readyz')).toBe('ok');
   });
 
+  test('a running exam keeps the release of its upgrade task, and the target that goes with it', async () => {
+    const device = createDevice();
+    const items = [{ id: 'upgrade-to-the-next-patch', group: 'architecture', weight: 100, of: 6, seed: 0, kubernetesVersion: '1.33' }];
+    device.texts.set('running', JSON.stringify({ format: 3, exam: { kind: 'full', startedMs: device.nowMs, at: 0, items } }));
+    const { exam, course, settle, run } = openTab(device);
+    await settle(exam.resume());
+    expect(JSON.stringify(course.practice.present!.task.text)).toContain('v1.33.14');
+    expect(await run('kubectl get node worker-1')).toContain('v1.33.11');
+  });
+
   test('a busy task stands still until the learner returns, and only three of them wait', async () => {
     const device = createDevice();
     const items = Array.from({ length: 5 }, () => ({ id: 'deployment-with-probe', group: 'workloads', weight: 20, of: 5, seed: 0 }));

@@ -8,6 +8,7 @@ import { ATTEMPTS_MAX, lessonHeads, lessonOf, taskHeads, taskOf } from '#lessons
 import { CURRENT } from '#releases';
 import { FakeDevice } from '../lessons/fake-device.ts';
 import { visit } from '../lessons/visit.ts';
+import { textsOf } from '../../src/lessons/content/tasks/library.ts';
 import { fingerprintOf } from '../../src/lessons/engine/attempts/fingerprint.ts';
 
 const TASK = 'deployment-with-probe';
@@ -378,7 +379,8 @@ test('a lesson says which version it needs, until a link names that one', async 
 
 test.each([
   ['are only for practice', {}, []],
-  ["need another version than the URL's", { kubernetesVersion: '1.34' }, ['upgrade-to-the-next-patch']],
+  ["need another version than the URL's", { kubernetesVersion: '1.33' }, ['upgrade-to-the-next-minor']],
+  ['are only for practice, with a link that names the default', { kubernetesVersion: CURRENT }, []],
 ])('an exam leaves out the tasks that %s', async (_why, options, others) => {
   const { practice } = await createDevice(options).openTab();
   const ids = (await practice.examHeads()).map(({ id }) => id);
@@ -392,7 +394,42 @@ test.each([
 });
 
 test('a task says which version it needs, even if its setup fails on another', async () => {
-  const { settle, practice, course } = await createDevice({ kubernetesVersion: CURRENT }).openTab();
-  await expect(settle(practice.resume('upgrade-to-the-next-patch', 1))).rejects.toThrow('was not found');
-  expect(course.attempts.current!.subject.neededVersion).toBe('1.33');
+  const text = (await textsOf('en')).get('upgrade-to-the-next-patch')![0];
+  const files = { 'patch.md': text.replace('cluster: { ', `cluster: { kubernetesVersion: '${CURRENT}', `) };
+  const { settle, practice, course } = await createDevice({ kubernetesVersion: '1.35', files }).openTab();
+  await expect(settle(practice.resume('patch.md', 1))).rejects.toThrow('was not found');
+  expect(course.attempts.current!.subject.neededVersion).toBe(CURRENT);
+});
+
+test('an upgrade that was stored on an earlier release is finished there, in any language', async () => {
+  const id = 'upgrade-to-the-next-patch';
+  const device = createDevice({ kubernetesVersion: '1.33' });
+  const first = await device.openTab();
+  await first.settle(first.practice.resume(id, 0));
+  await first.run('echo old > a.txt');
+  await first.close();
+
+  const { settle, practice, course, run, close } = await Object.assign(device, { kubernetesVersion: undefined }).openTab();
+  await settle(practice.resume(id));
+  expect(course.attempts.current!.subject).toMatchObject({ isResumed: true, neededVersion: undefined });
+  await course.setLanguage('de');
+  await settle(practice.solve());
+  const { points, of } = await settle(practice.grade());
+  expect([points, (await run('cat a.txt; kubectl get nodes')).match(/^old|v1\.\S+/g)]).toEqual([of, ['old', 'v1.33.14', 'v1.33.14']]);
+  await close();
+});
+
+test.each([
+  ['lesson', 'upgrade-a-cluster'],
+  ['task', 'upgrade-to-the-next-minor'],
+])('with a link that names the newest release, the %s %s starts on the one before, and resumes', async (kind, id) => {
+  const device = createDevice({ kubernetesVersion: CURRENT });
+  for (const isResumed of [false, true]) {
+    const { settle, practice, course, lab, run, close } = await device.openTab();
+    await settle<unknown>(kind === 'task' ? practice.resume(id, 0) : course.resume(id));
+    expect(course.attempts.current!.subject).toMatchObject({ isResumed, neededVersion: undefined });
+    expect(lab.spec.kubernetesVersion).toBe('1.36');
+    await run('touch a.txt');
+    await close();
+  }
 });

@@ -14,7 +14,7 @@ const CURE = 'ssh control-plane cp /root/kube-scheduler.yaml /etc/kubernetes/man
 const TEXT = `---
 kind: task
 domain: troubleshooting
-cluster: { kubernetesVersion: '1.35', controlPlanes: 1, workers: 0 }
+cluster: { controlPlanes: 1, workers: 0 }
 ${/### Incidents[^]+?```yaml\n([^]+?)```/.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!}---
 ## Pods stay pending
 

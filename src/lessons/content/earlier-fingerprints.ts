@@ -30,6 +30,10 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'quorum-arithmetic': [1043262786, 301940343],
   // The earlier pod.sh didn't replace a pod of the same name. The first number also had other conditions.
   'write-a-scheduler': [1345563992, 761047989],
+  // These named earlier versions, which earlier-releases.ts restores. The first of two numbers also had other conditions.
+  'load-balancer-fails': [3734657760, 1695058369],
+  'upgrade-a-cluster': [4034537664],
+  'upgrade-without-downtime': [1919612922, 2086587181],
 
   // These lessons have the same setup and the same IDs, but other conditions.
   autoscaling: [1016584155],
@@ -50,7 +54,6 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'kill-an-api-server': [3133730013],
   'kubernetes-by-hand': [3570389984],
   'labels-and-namespaces': [4253891945],
-  'load-balancer-fails': [3734657760],
   'lose-quorum': [115534166],
   'network-policies': [2427631529],
   'partition-the-leader': [4178661492],
@@ -67,7 +70,6 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'stacked-or-external': [4110239606],
   'static-pods': [3306673383],
   'two-schedulers': [3764955378],
-  'upgrade-without-downtime': [1919612922],
   volumes: [3290037402],
   'what-is-in-the-store': [2678746526],
   'who-is-who': [2166351574, 373221156],

@@ -18,7 +18,7 @@ export const translation: typeof english = {
   kinds: { lesson: 'Lektion', task: 'Übungsaufgabe' },
   noResults: 'Prüfe die Schreibweise oder versuche ein kürzeres Wort.',
   unknown: 'Diese Seite gibt es im Handbuch nicht. Du siehst stattdessen die erste.',
-  made: 'Dieses Handbuch hat ein Sprachmodell geschrieben. Es beschreibt Kubernetes 1.35.',
+  made: 'Dieses Handbuch hat ein Sprachmodell geschrieben. Es beschreibt Kubernetes 1.37.',
   liveFigure: 'Live-Abbildung ausprobieren',
   labels: {
     write: '1. Schreiben',

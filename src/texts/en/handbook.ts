@@ -19,7 +19,7 @@ export const english = {
   kinds: { lesson: 'Lesson', task: 'Practice task' },
   noResults: 'Check the spelling, or try a shorter word.',
   unknown: 'That page doesn’t exist, so you’re seeing the handbook’s first page.',
-  made: 'This handbook was written by a language model. It describes Kubernetes 1.35.',
+  made: 'This handbook was written by a language model. It describes Kubernetes 1.37.',
   liveFigure: 'Try the live figure',
   labels: { write: '1. Write', replicate: '2. Replicate', acknowledge: '3. Confirm', commit: 'leader: 4. Commit', respond: '5. Respond' },
   /** The figures' text alternatives. */

@@ -3,6 +3,7 @@ import { withCurrentVersion } from '#spec';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
 import type { Task, TaskHead } from '../../engine/file/task.ts';
+import { textForRelease } from '../earlier-releases.ts';
 import { translationOf } from '../translations.ts';
 
 const filesOf = (language: string): Promise<Readonly<Record<string, string>>> | undefined =>
@@ -27,10 +28,12 @@ export async function taskHeads(language = 'en'): Promise<readonly TaskHead[]> {
   return heads.sort((one, other) => DOMAINS.indexOf(one.domain) - DOMAINS.indexOf(other.domain) || one.minutes - other.minutes);
 }
 
-/** Loads the variant of a task that `seed` selects. Returns undefined for an unknown ID. */
-export async function taskOf(id: string, language = 'en', seed = 0): Promise<Task | undefined> {
-  const [english, translations] = await bothTexts(language);
-  const [file, translation] = [english.get(id), translations?.get(id)];
+/** Loads the variant of a task that `seed` selects, for a Kubernetes release. Returns undefined for an unknown ID. */
+export async function taskOf(id: string, language = 'en', seed = 0, release?: string): Promise<Task | undefined> {
+  const [file, translation] = (await bothTexts(language)).map((texts) => {
+    const found = texts?.get(id);
+    return found && ([textForRelease(found[0], id, release), found[1]] as const);
+  });
   const written = file && readTask(...file, seed);
   const task = written && { ...written, cluster: withCurrentVersion(written.cluster) };
   return task && translation ? translateTask(task, ...translation) : task;

@@ -8,6 +8,7 @@ import type { Answer } from '../outcomes.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
+import { startingRelease } from '../../content/earlier-releases.ts';
 import { lessonHeads } from '../../content/library.ts';
 import { Practice } from '../practice/practice.ts';
 import { Review } from '../review/review.ts';
@@ -304,7 +305,8 @@ export class Course implements Lessons {
 
   async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>, from?: ClusterSnapshot): Promise<StartedLesson> {
     const { openLab, schedule, kubernetesVersion } = this.#options;
-    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from, isOwnLesson(lesson.id));
+    const spec = withExplicitVersion(lesson.cluster, startingRelease(lesson.id, kubernetesVersion));
+    const lab = await openLab(spec, mayStart, from, isOwnLesson(lesson.id));
     const session: LessonSession = new LessonSession({
       lab,
       lesson,

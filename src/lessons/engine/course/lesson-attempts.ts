@@ -1,5 +1,6 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
 import { matchesVersion, neededVersion } from '#spec';
+import { startingRelease } from '../../content/earlier-releases.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
 import type { AttemptSubject } from '../attempts/open-attempt.ts';
@@ -119,7 +120,7 @@ export class LessonAttempts {
     }
     const lacksStep = state.passed.length > lesson.steps.length || (yourTurn !== undefined && !lesson.yourTurn);
     const hasChanged = lacksStep || !matchesFingerprint(lesson, head.fingerprint);
-    if (hasChanged || !matchesVersion(stored.snapshot.state.spec, this.source.kubernetesVersion))
+    if (hasChanged || !matchesVersion(stored.snapshot.state.spec, startingRelease(id, this.source.kubernetesVersion)))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'with-next-variant': offersVariant(lesson, yourTurn), never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);

@@ -151,7 +151,7 @@ export class TaskClusters {
 
   async #task(exam: ExamRecord, at: number): Promise<Task> {
     const { id, seed, kubernetesVersion, keepsRemoved = false } = exam.items[at]!;
-    const task = await this.options.practice.task(id, seed);
+    const task = await this.options.practice.task(id, seed, kubernetesVersion);
     return { ...task, cluster: { ...task.cluster, kubernetesVersion, keepsRemoved } };
   }
 }

@@ -6,6 +6,7 @@ import type { Tasks, TimelineEntry } from '#lab';
 import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
 import { matchesVersion, neededVersion, withExplicitVersion } from '#spec';
 import { unescapeMarkup } from '#texts/markup.ts';
+import { startingRelease } from '../../content/earlier-releases.ts';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
@@ -75,9 +76,9 @@ export class Practice implements Tasks {
   }
 
   /** Loads a task without starting a cluster. A teacher's task is read again each time, and its path or URL is its ID. */
-  async task(id: string, seed = 0): Promise<Task> {
+  async task(id: string, seed = 0, release = this.options.kubernetesVersion): Promise<Task> {
     if (isOwnLesson(id)) return ownTask(this.options, id, this.host.language(), seed);
-    const task = hasBuiltIn(this.options) && (await taskOf(id, this.host.language(), seed));
+    const task = hasBuiltIn(this.options) && (await taskOf(id, this.host.language(), seed, release));
     if (!task) throw new Error(`there is no task "${String(id).slice(0, 80)}"`);
     return task;
   }
@@ -87,21 +88,20 @@ export class Practice implements Tasks {
    */
   async examHeads(): Promise<readonly TaskHead[]> {
     const heads = (await this.heads()).filter(({ isPracticeOnly }) => !isPracticeOnly);
-    const { kubernetesVersion } = this.options;
-    if (kubernetesVersion === undefined) return heads;
+    if (this.options.kubernetesVersion === undefined) return heads;
     const tasks = await Promise.all(heads.map(({ id }) => this.task(id)));
-    return tasks.filter(({ cluster }) => !neededVersion(cluster, { kubernetesVersion }));
+    return tasks.filter((task) => !neededVersion(task.cluster, this.clusterOf(task)));
   }
 
   clusterOf(task: Task): Task['cluster'] {
-    return withExplicitVersion(task.cluster, this.options.kubernetesVersion);
+    return withExplicitVersion(task.cluster, startingRelease(task.id, this.options.kubernetesVersion));
   }
 
   /** Reads the open task again in the course's language. */
   async translate(): Promise<void> {
     const [present, language] = [this.#present, this.host.language()];
     if (!present || (isOwnLesson(present.task.id) && !coursePaths(this.options, 'task').includes(present.task.id))) return;
-    const task = await this.task(present.task.id, present.seed);
+    const task = await this.task(present.task.id, present.seed, present.task.cluster.kubernetesVersion);
     if (language === this.host.language()) this.#update(present.session, { task });
   }
 
@@ -140,13 +140,12 @@ export class Practice implements Tasks {
       const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
       if (from && replaces === 'other-seed' && isOtherSeed && !isSolved && !(await attempts.mayReplace(from))) return choose('never');
       if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[replaces]) {
-        const task = await this.task(id, from.head.seed);
-        if (!matchesFingerprint(task, from.head.fingerprint)) return [task, from.head.seed, { loss: 'changed' }];
-        return [
-          task,
-          from.head.seed,
-          matchesVersion(from.snapshot.state.spec, this.options.kubernetesVersion) ? { from } : { loss: 'version' },
-        ];
+        const { spec } = from.snapshot.state;
+        const task = await this.task(id, from.head.seed, spec.kubernetesVersion);
+        const hasChanged = !matchesFingerprint(task, from.head.fingerprint);
+        const linked = startingRelease(id, this.options.kubernetesVersion);
+        if (!hasChanged && matchesVersion(spec, linked)) return [task, from.head.seed, { from }];
+        return [await this.task(id, from.head.seed), from.head.seed, { loss: hasChanged ? 'changed' : 'version' }];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : (this.#unfinishedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);

@@ -4,6 +4,7 @@ import { allSteps, lessonOf, taskOf, type Lesson, type Task } from '#lessons';
 import { UNVERSIONED } from '#releases';
 import { EARLIER_FINGERPRINTS } from '../../../../src/lessons/content/earlier-fingerprints.ts';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
+import guided from '../../../fixtures/old-data/1.1.0-lesson-fingerprints.json';
 import graded from '../../../fixtures/old-data/1.1.0-fingerprints.json';
 import chapter from '../../../fixtures/old-data/1.0.0-fingerprints.json';
 import later from '../../../fixtures/old-data/0.5.0-fingerprints.json';
@@ -66,6 +67,7 @@ describe.each([
   ['lessons', '0.5.0', later],
   ['tasks', '0.5.0', later],
   ['lessons', '1.0.0', { ...chapter, tasks: {} }],
+  ['lessons', '1.1.0', { ...guided, tasks: {} }],
   ['tasks', '1.1.0', { ...graded, lessons: {} }],
 ] as const)('the %s of %s', (kind, _version, released) => {
   const read = kind === 'lessons' ? lessonOf : taskOf;

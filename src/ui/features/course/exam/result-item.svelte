@@ -22,7 +22,7 @@
   const { path, record, at, isFirst }: { path: PathView; record: ExamRecord; at: number; isFirst: boolean } = $props();
   const views = getViews();
   const texts = $derived(examTexts().result);
-  const { id, seed, group, points = 0, of, grade, choice, isBegun } = $derived(record.items[at]!);
+  const { id, seed, group, points = 0, of, grade, choice, isBegun, kubernetesVersion } = $derived(record.items[at]!);
   const isTest = $derived(record.kind === 'architecture');
   const question = $derived(isTest ? questionOf(id) : undefined);
   let loading = $derived(load());
@@ -31,7 +31,7 @@
     void activeLanguage();
     // Load a microtask later, because the course gets the new language in an effect that runs after this code.
     if (isTest) return undefined;
-    return Promise.resolve([id, seed] as const).then(async (which) => {
+    return Promise.resolve([id, seed, kubernetesVersion] as const).then(async (which) => {
       const task = await views.learning.course!.practice.task(...which);
       cluster = task.cluster;
       return task;

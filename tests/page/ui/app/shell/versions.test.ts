@@ -53,11 +53,11 @@ test('Settings says why a link without a version opens the older release', async
 });
 
 test('a lesson that a link opens on the wrong version offers the right one', async () => {
-  const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.35');
+  const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.33');
   onTestFinished(() => tab.close());
-  const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.34' });
+  const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.36' });
   await reopen.click();
-  await tab.page.waitForFunction(() => window.lab?.spec?.kubernetesVersion === '1.34');
+  await tab.page.waitForFunction(() => window.lab?.spec?.kubernetesVersion === '1.36');
   await tab.page.locator('.lesson-column [data-step]').first().waitFor();
   expect(await reopen.count()).toBe(0);
   expect(tab.errors).toEqual([]);
