@@ -48,12 +48,11 @@ test("a stored cluster keeps its version, and a URL's version chooses among the 
 });
 
 test('a lesson that a link opens on the wrong version offers the right one', async () => {
-  const needed = (await lessonOf('upgrade-without-downtime'))!.cluster.kubernetesVersion;
-  const tab = await openLab(`?lesson=upgrade-without-downtime&${CURRENT_VERSION}`);
+  const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.33');
   onTestFinished(() => tab.close());
-  const reopen = tab.page.getByRole('button', { name: `Reopen with ${needed}` });
+  const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.36' });
   await reopen.click();
-  await tab.page.waitForFunction((version) => window.lab?.spec?.kubernetesVersion === version, needed);
+  await tab.page.waitForFunction(() => window.lab?.spec?.kubernetesVersion === '1.36');
   await tab.page.locator('.lesson-column [data-step]').first().waitFor();
   expect(await reopen.count()).toBe(0);
   expect(tab.errors).toEqual([]);
