@@ -3,7 +3,6 @@
 // @covers src/ui/app/shell/settings.svelte
 import type { Page } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
-import { lessonOf } from '#lessons';
 import { CURRENT, releaseNamed } from '#releases';
 import { openSettings } from '../../../dock.ts';
 import { CURRENT_VERSION, openLab, UNVERSIONED_SMALL } from '../../../lab-page.ts';
