@@ -179,6 +179,52 @@ cases:
       - "printf 'a: 1\\n\\tb: 2\\n' > app/values.yaml; helm template app; helm lint app"
       - "echo '- a' > app/values.yaml; helm template app"
 
+  null and several documents in values:
+    files:
+      app/values.yaml: |
+        top: null
+        map: {unset: null, set: 1, deep: {unset: null}, list: [null, {a: null}]}
+        db: {own: null, gone: null}
+        ---
+        map: {later: 2}
+      app/charts/db/Chart.yaml: '{apiVersion: v2, name: db, version: 1.0.0}'
+      app/charts/db/values.yaml: '{gone: 1, unset: null, auth: {user: null, password: a}}'
+      two.yaml: "a: {b: 1}\n--- # second\na: {c: 2}\n---\n"
+    lines:
+      - helm template app
+      - helm template app --set top=null,map.unset=null,map.set=null,map.new=null,db.auth.password=null
+      - helm template app -f two.yaml --set-json '{"a":{"d":[1]},"map":{"set":3}}'
+      - helm template app --set-json '{"a"'
+      - "echo 'dependencies: [{name: db, version: 1.0.0}]' >> app/Chart.yaml; helm template app"
+
+  the flags of Helm 3:
+    lines:
+      - helm template app --dry-run
+      - helm template app --dry-run=true
+      - helm template app --dry-run=none
+      - helm template app --hide-notes --render-subchart-notes
+      - helm template app --validate --dry-run=server
+      - helm install web app --dry-run=client --atomic --force --wait=false | grep -v DEPLOYED
+      - helm install web app --dry-run=maybe
+      - helm install web app --server-side=auto
+      - helm rollback web --recreate-pods
+      - helm status web --show-desc
+      - helm test web --hide-notes
+      - helm repo update --fail-on-repo-update-fail
+      - helm version --client
+
+  errors in nested templates, and more lint rules:
+    files:
+      app/templates/_helpers.tpl: '{{ define "outer" }}{{ include "inner" . }}{{ end }}{{ define "inner" }}{{ .Values.a.b }}{{ end }}'
+    lines:
+      - echo '{{ include "outer" . }}' > app/templates/values.yaml; helm template app
+      - echo '{{ include "none" . }}' > app/templates/values.yaml; helm template app
+      - echo '{{ tpl "{{ .Values.a.b }}" . }}' > app/templates/values.yaml; helm template app
+      - echo '# {{ required "set a" .Values.a }}{{ required "set b" "" }}{{ fail "no way" }}' > app/templates/values.yaml; helm lint app
+      - echo '# {{ mustToYaml (list 1) }} {{ mustToToml (dict "a" 1) }}' > app/templates/values.yaml; helm template app
+      - "rm -r app/templates; echo 'owner: me' >> app/Chart.yaml; helm lint app"
+      - "mkdir app/crds; echo '{apiVersion: v1, kind: Pod}' > app/crds/a.yaml; echo 'a: b: c' > app/crds/b.yaml; helm lint app"
+
   the flags of template:
     files:
       app/templates/values.yaml: |
@@ -233,7 +279,7 @@ cases:
     lines:
       - helm lint app
       - rm app/templates/list.yaml app/templates/data.json; helm lint app --quiet --kube-version 1.20
-      - rm app/templates/values.yaml; cd app; helm lint; helm lint --strict; cd ..
+      - rm app/templates/values.yaml; cd app; helm lint; helm lint .; helm lint . --strict; cd ..
       - rm app/templates/service.yaml; helm lint app --quiet
       - helm lint app missing
 

@@ -107,9 +107,9 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm get values one -o json
     helm get values one --all --revision 1
     kubectl patch configmap one -p '{"data":{"color":"pink","added":"by hand"}}'
-    helm upgrade one ./app --reset-then-reuse-values --set size=null
+    helm upgrade one ./app --reset-then-reuse-values --set size=null --force-conflicts
     ${data('one')}
-    helm upgrade one ./app --reset-values --force
+    helm upgrade one ./app --reset-values --force-replace --server-side=false
     ${data('one')}
     helm get values one
     helm rollback one 1
@@ -122,11 +122,11 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm get notes one
     helm get metadata one
     helm get metadata one -o yaml
-    helm status one --show-desc --show-resources
+    helm status one
     helm status one -o json
     helm upgrade --install two ./app -o yaml --dry-run=server --set configName=other
     helm upgrade --install two ./app --set secret=keep,widget.a=1,widget.b=2
-    helm upgrade two ./app --set secret=keep,widget.a=3 --dry-run --hide-secret
+    helm upgrade two ./app --set secret=keep,widget.a=3 --dry-run=client --hide-secret
     helm upgrade two ./app --set secret=keep,widget.a=3
     kubectl get widget two -o 'jsonpath={.spec}'
     helm list
@@ -137,7 +137,7 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm uninstall two one --keep-history
     kubectl get configmaps,secrets,widgets -o name
     helm list
-    helm list -a
+    helm list --deployed
     helm upgrade one ./app
     helm uninstall one --keep-history
     helm rollback one 7
@@ -179,14 +179,14 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm uninstall three --ignore-not-found
     helm list -o xml`,
   waiting: `
-    helm install one ./app --create-namespace --set web=a,probe=81 --atomic --timeout 3s
+    helm install one ./app --create-namespace --set web=a,probe=81 --rollback-on-failure --timeout 10s
     kubectl get deployments,secrets -o name
     helm install one ./app --set web=a,job=3 --wait --wait-for-jobs
     kubectl get deployment/one job/one-job -o 'jsonpath={..status.readyReplicas} {..status.succeeded}'
     helm upgrade one ./app --set web=b
-    helm upgrade one ./app --set web=a,probe=81 --wait --timeout 3s
+    helm upgrade one ./app --set web=a,probe=81 --wait --timeout 10s
     helm rollback one 1 --wait
-    helm upgrade one ./app --set web=a,probe=82 --atomic --timeout 10s
+    helm upgrade one ./app --set web=a,probe=82 --rollback-on-failure --timeout 20s
     helm upgrade one ./app --set web=a,probe=83 --wait ^C
     helm rollback one 3 --wait ^C
     helm upgrade one ./app
@@ -194,7 +194,7 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm rollback one 1
     helm history one -o yaml
     helm install two ./app --set web=b,probe=81 --wait ^C
-    helm status two --show-desc`,
+    helm history two`,
   hooks: `
     helm install one ./app --create-namespace --set hooks=true,test=true
     kubectl get jobs -o name

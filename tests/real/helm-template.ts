@@ -11,8 +11,8 @@ import { quoteForShell } from '#shell';
 import { bootedCluster, type Student } from '../simulation/student.ts';
 import type { Report } from './report.ts';
 
-const HELM_VERSION = 'v3.19.';
-/** The recordings come from this release. On newer ones, `helm template` assumes another Kubernetes version than Helm 3.19 does. */
+const HELM_VERSION = 'v4.2.';
+/** The release of the simulated cluster that the recordings were made with. */
 export const RECORDED_RELEASE = '1.33';
 const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 const COMMAND_LIMIT_MS = 600_000;

@@ -2,7 +2,7 @@
 import type { RunOutput } from '#lab';
 import { bootedCluster, type Student } from '../simulation/student.ts';
 import { FILES, SCENARIOS } from './helm-release-steps.ts';
-import { RECORDED_RELEASE } from './helm-template.ts';
+import { RECORDED_RELEASE, type Output } from './helm-template.ts';
 
 export const TRANSCRIPTS_FOLDER = 'tests/real/recorded/helm-releases';
 
@@ -33,9 +33,11 @@ export async function bootWithChart(): Promise<Student> {
   return student;
 }
 
-/** Masks times and ages, and the padding that depends on their length. */
+/** Masks generated values, and the padding that depends on their length. It drops the times of a chart's files, which the lab doesn't store. */
 const mask = (text: string): string =>
   text
+    .replace(/,"modtime":"[^"]*"|^ *modtime: .*\n/gm, '')
+    .replace(/(?<=(?:uid|resourceVersion|modifiedAt|createdAt)"?[:=] ?)"?[\da-f-]+"?/g, '<generated>')
     .replace(/\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d 2\d{3}/g, '<ansic time>')
     .replace(/"?2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z"?/g, '<time>')
     .replace(/2\d{3}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)? \+0000 UTC */g, '<listed time>')
@@ -57,17 +59,22 @@ async function runHelm(student: Student, namespace: string, line: string, helm: 
   return running.finish();
 }
 
+/** Returns a line and its masked output, as a part of a transcript. */
+export function stepText(line: string, { stdout, stderr, exitCode }: Output): string {
+  const errors = stderr && `[stderr]\n${stderr}`;
+  // `lab.run` reports 130 for every line that it interrupts, whatever the program's own exit code is.
+  const exit = exitCode === 0 || line.endsWith('^C') ? '' : `[exit ${exitCode}]\n`;
+  return `$ ${line}\n${mask(stdout + errors).replace(/(?<=[^\n])$/, '\n')}${exit}`;
+}
+
 /** Returns the scenario's transcript. kubectl always runs in the lab. */
 export async function runScenario(student: Student, name: string, helm: Helm): Promise<string> {
   let transcript = '';
   for (const line of SCENARIOS[name]!.trim().split(/\n\s*/)) {
-    const { stdout, stderr, exitCode } = line.startsWith('helm ')
+    const output = line.startsWith('helm ')
       ? await runHelm(student, name, line, helm)
       : await student.settle(student.lab.run(`${line} -n ${name}`), LINE_LIMIT_MS, line);
-    const errors = stderr && `[stderr]\n${stderr}`;
-    // `lab.run` reports 130 for every line that it interrupts, whatever the program's own exit code is.
-    const exit = exitCode === 0 || line.endsWith('^C') ? '' : `[exit ${exitCode}]\n`;
-    transcript += `$ ${line}\n${mask(stdout + errors).replace(/(?<=[^\n])$/, '\n')}${exit}`;
+    transcript += stepText(line, output);
   }
   return transcript;
 }

@@ -28,6 +28,7 @@ import { comparePackages } from './helm-packages.ts';
 import { recordReleases, reportReleases } from './helm-releases.ts';
 import { recordKubectl, reportKubectl } from './kubectl.ts';
 import { recordKustomize, reportKustomize } from './kustomize/compare.ts';
+import { recordHelmServer, reportHelmServer } from './helm-server.ts';
 import { compareOwnCharts, withBothHelms } from './helm-template.ts';
 import { startLab } from './lab-server.ts';
 import { generateOptionsCases } from './options-cases.ts';
@@ -86,6 +87,7 @@ The parts allow no difference, unless they name a target:
   membership     sequences of etcd's membership changes, restarts and restores, 12 by default (two minutes; 180 ports from --port or 21000)
   charts         helm template of the lab's charts
   packages       helm create, show, package, dependency, repo and search
+  helm-server    Helm's install, upgrade and rollback on a real control plane (five minutes)
   releases       the real Helm over the bridge, alone and in turns with the lab's (five minutes)
   yq             the command lines in yq-cases.yaml
   bash           the screen and cursor after fixed dialogues, and after generated editing keys (98%)
@@ -266,6 +268,10 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
   if (only.test('kustomize'))
     parts.push({ name: 'kustomize', programs: ['kubectl'], run: () => reportKustomize(seed, count ?? 1_000, options.show) });
   if (only.test('releases')) parts.push({ name: 'releases', programs: ['helm'], run: () => reportReleases(options.show) });
+  if (only.test('helm-server')) {
+    const run = (): Promise<Report> => withRealServer(true, options, (real) => reportHelmServer(real, options.show));
+    parts.push({ name: 'helm-server', programs: ['helm', 'kubectl', ...API_SERVER_PROGRAMS, ...CONTROLLER_PROGRAMS], run });
+  }
   if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: () => reportFlags(options) });
   if (only.test('charts'))
     parts.push({ name: 'charts', programs: ['helm'], run: () => withBothHelms((student) => compareOwnCharts(student, options.show)) });
@@ -315,6 +321,7 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
     membership: () => recordMembership(options.port),
     charts: recordHelmCases,
     releases: recordReleases,
+    'helm-server': () => withRealServer(true, options, recordHelmServer),
     kubectl: recordKubectl,
     kustomize: recordKustomize,
     bash: recordBash,

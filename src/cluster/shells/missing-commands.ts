@@ -2,7 +2,7 @@
 
 type Hints = readonly (readonly [names: string, hint: (name: string) => string])[];
 
-const INSTALL_HELM = 'curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-3 | bash';
+const INSTALL_HELM = 'curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash';
 
 const ON_WORKSTATION: Hints = [
   [

@@ -39,8 +39,8 @@ class Creator {
   /** Creates the objects one by one, so that an error can name its file. Returns those that the API server accepted. */
   async create(entries: readonly Entry[], ...moreFlags: string[]): Promise<Entry[]> {
     const { cluster } = this;
-    for (const { object, source, isLenient } of entries) {
-      const flags = [`--validate=${isLenient ? 'warn' : 'strict'}`, ...moreFlags, '-f', '-'];
+    for (const { object, source } of entries) {
+      const flags = ['--validate=strict', ...moreFlags, '-f', '-'];
       // `apply` would refuse a large CRD, because it copies the object into an annotation.
       let result = await cluster.run(['kubectl', 'create', ...flags], [object]);
       if (result.stderr.includes('(AlreadyExists)')) result = await cluster.run(['kubectl', 'apply', ...flags], [object]);

@@ -17,8 +17,6 @@ export interface Entry {
   readonly object: Manifest;
   /** The file, kustomization or chart that it came from. */
   readonly source: string;
-  /** Whether unknown fields only cause a warning, as in `helm install`. */
-  readonly isLenient?: boolean;
 }
 
 /** Returns the value at a path of fields, or undefined. */

@@ -37,7 +37,7 @@ function failureOf({ source, root }: Package, directory: string, stderr: string,
   const prefix = relative('.', root).replaceAll(sep, '/');
   const message = stderr
     .split('\n')
-    .filter((line) => line.trim() !== '' && !/^(# Warning|Use --debug)/.test(line))
+    .filter((line) => line.trim() !== '' && !/^(# Warning|Use --debug|level=)/.test(line))
     .join('\n')
     .replace(/^error: /i, '')
     .replaceAll(`${directory}/`, prefix && `${prefix}/`)
@@ -66,8 +66,7 @@ export async function renderInput(cluster: Cluster, input: Input, options: Optio
     if (exitCode !== 0) throw failureOf(each, directory, stderr, input);
     // Every trial would copy these files.
     await cluster.lab.files.remove(directory);
-    const rendered = entriesOf(parseDocuments(stdout.replaceAll('\r\n', '\n'), each.source), each.source);
-    entries.push(...rendered.map((entry) => ({ ...entry, isLenient: isChart })));
+    entries.push(...entriesOf(parseDocuments(stdout.replaceAll('\r\n', '\n'), each.source), each.source));
   }
   return entries;
 }

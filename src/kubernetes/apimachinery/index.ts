@@ -29,6 +29,7 @@ export * from './patch/json.ts';
 export * from './patch/merge.ts';
 export * from './patch/strategic.ts';
 export * from './patch/apply.ts';
+export { decodeFieldsV1, encodeFieldsV1, unionOf } from './field-set.ts';
 export { recordUpdate, type FieldWrite } from './managed-fields.ts';
 export * from './jsonpath.ts';
 export {

@@ -12,8 +12,6 @@ export interface ReleaseRow {
   readonly coreDnsBuild: string;
   /** The version of Kustomize that kubectl includes. */
   readonly kustomize: string;
-  /** The Kubernetes version that `helm template` assumes. Helm 3.19 was built for 1.34, so it's never older than that. */
-  readonly helmKubeVersion: string;
   /** The image tags that kubeadm deploys. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
   readonly etcdBuild: { readonly commit: string; readonly go: string };
@@ -27,7 +25,6 @@ export const RELEASES = {
     cniPlugins: '1.6.0',
     coreDnsBuild: 'go1.23.3, 51e11f1',
     kustomize: 'v5.6.0',
-    helmKubeVersion: 'v1.34.0',
     images: { etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
     etcdBuild: { commit: 'a17edfd', go: 'go1.23.7' },
   },
@@ -38,7 +35,6 @@ export const RELEASES = {
     cniPlugins: '1.7.1',
     coreDnsBuild: 'go1.24.1, 707c7c1',
     kustomize: 'v5.7.1',
-    helmKubeVersion: 'v1.34.0',
     images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
     etcdBuild: { commit: 'a061450', go: 'go1.24.7' },
   },
@@ -49,7 +45,6 @@ export const RELEASES = {
     cniPlugins: '1.8.0',
     coreDnsBuild: 'go1.25.2, 1db4568',
     kustomize: 'v5.7.1',
-    helmKubeVersion: 'v1.35.0',
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
     etcdBuild: { commit: 'd2809cf', go: 'go1.24.10' },
   },
@@ -60,7 +55,6 @@ export const RELEASES = {
     cniPlugins: '1.9.1',
     coreDnsBuild: 'go1.26.1, dd1df4f',
     kustomize: 'v5.8.1',
-    helmKubeVersion: 'v1.36.0',
     images: { etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
     etcdBuild: { commit: '4e814e2', go: 'go1.24.13' },
   },
@@ -71,7 +65,6 @@ export const RELEASES = {
     cniPlugins: '1.9.1',
     coreDnsBuild: 'go1.26.5, 424d125',
     kustomize: 'v5.8.1',
-    helmKubeVersion: 'v1.37.0',
     images: { etcd: '3.7.0-0', coredns: 'v1.14.6', pause: '3.10.2' },
     etcdBuild: { commit: '4d71f7c', go: 'go1.26.5' },
   },

@@ -23,8 +23,9 @@ export class TemplateError extends Error {
   constructor(
     message: string,
     readonly printed: string,
+    options?: ErrorOptions,
   ) {
-    super(message);
+    super(message, options);
   }
 }
 
@@ -274,7 +275,7 @@ class Execution {
       if (!(error instanceof Error) || error instanceof TemplateLimitError) throw error;
       this.place = call;
       const message = this.located(`error calling ${name}: ${error.message}`);
-      throw error instanceof RangeError ? new TemplateLimitError(message, this.output) : new TemplateError(message, this.output);
+      throw new (error instanceof RangeError ? TemplateLimitError : TemplateError)(message, this.output, { cause: error });
     }
   }
 

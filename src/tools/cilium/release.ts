@@ -20,8 +20,9 @@ async function deploy(session: Session, verb: string, version: string, presets: 
   const given = flags.entries
     .map(([name, value]) => [name.replace(/^helm-/, ''), value] as const)
     .filter(([name]) => HELM_FLAGS.includes(name));
-  const preview = verb === 'install' ? ['template'] : [verb, '--dry-run'];
-  const action = flags.on('dry-run') ? preview : [verb];
+  const preview = verb === 'install' ? ['template'] : [verb, '--dry-run=client'];
+  // This version of the CLI has Helm 3 built in, which applies on the client.
+  const action = flags.on('dry-run') ? preview : [verb, '--server-side=false'];
   const output = await session.helm(...action, 'cilium', ...chart, ...presets, ...given.map(([name, value]) => `--${name}=${value}`));
   const shown = flags.on('dry-run') ? output : WARNING.exec(output)?.[0];
   if (shown) await session.print(shown);

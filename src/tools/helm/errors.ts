@@ -29,11 +29,10 @@ export function wrapErrors<Result>(context: string, work: () => Result): Result 
   }
 }
 
-/** Several errors in the layout of hashicorp/go-multierror. */
+/** Several errors, one per line, like Go's `errors.Join`. */
 export class MultiError extends HelmError {
   constructor(readonly errors: readonly unknown[]) {
-    const lines = errors.map((error) => `\t* ${messageOf(error)}\n`);
-    super(`${errors.length} ${errors.length === 1 ? 'error' : 'errors'} occurred:\n${lines.join('')}\n`);
+    super(errors.map(messageOf).join('\n'));
   }
 }
 

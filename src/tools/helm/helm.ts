@@ -1,13 +1,12 @@
-/** The `helm` program, which follows Helm 3.19. It finds the command, reads its flags, runs it, and prints help and errors. */
+/** The `helm` program, which follows Helm 4.2. It finds the command, reads its flags, runs it, and prints help and errors. */
 import { BrokenPipeError, type Process, type Program } from '#host';
 import { withStdinFile } from '#shell';
-import { checkSupport } from '#kubectl';
 import { errorMessage, parseFlags, unknownCommand, usageLine, type Dispatched } from '#stdlib';
+import { checkFlags } from './check-flags.ts';
 import { HelmError, isExpected, type HelmCommand } from './command.ts';
 import { rootCommand } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { findCommand, flagsOf } from './find-command.ts';
-import { asHelm3Flags } from './helm4.ts';
 import { helpText } from './help.ts';
 import { withInvocation } from './invocation.ts';
 
@@ -38,9 +37,8 @@ async function run(process: Process, found: Dispatched<HelmCommand>): Promise<nu
     return 0;
   }
   checkArgCount(found, flags.args.length);
-  const warnings = checkSupport(flags, specs);
-  if (warnings) await process.stderr.write(warnings);
-  return withInvocation(process, path, asHelm3Flags(flags), (invocation) => command.run!(invocation));
+  await checkFlags(process, flags, specs);
+  return withInvocation(process, path, flags, (invocation) => command.run!(invocation));
 }
 
 export const helm: Program = withStdinFile(async (process) => {

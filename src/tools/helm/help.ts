@@ -6,7 +6,7 @@ import { GLOBAL_FLAGS } from './settings.ts';
 
 const listed = (flags: readonly FlagSpec[]): FlagHelp[] =>
   flags
-    .filter(({ hidden }) => !hidden)
+    .filter(({ hidden, deprecated }) => !hidden && !deprecated)
     .map((flag) => ((flag.unsupported ?? flag.ineffective) ? { ...flag, help: `${flag.help} (not supported in the lab)` } : flag));
 
 export function helpText(command: HelmCommand, path: string): string {

@@ -9,13 +9,13 @@ const NO_THROTTLING = "the lab's Helm doesn't throttle its requests";
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   defineFlag('burst-limit', 'int', 'the largest burst of requests to the API server', { initial: '100', ineffective: NO_THROTTLING }),
   ...['color', 'colour'].map((name) =>
-    defineFlag(name, 'string', 'when Helm 4 colors its output', {
+    defineFlag(name, 'string', 'when to color the output', {
       initial: 'never',
       hidden: name === 'colour',
       ineffective: "the lab's Helm prints no colors",
     }),
   ),
-  defineFlag('content-cache', 'string', 'the directory where Helm 4 caches charts', { ineffective: "the lab's Helm has no such cache" }),
+  defineFlag('content-cache', 'string', 'the directory that caches downloaded charts', { ineffective: "the lab's Helm has no such cache" }),
   defineFlag('debug', 'bool', 'print more details'),
   defineFlag('kube-apiserver', 'string', "the API server's address and port"),
   defineFlag('kube-as-group', 'array', 'a group to impersonate (can be repeated)'),
@@ -48,6 +48,7 @@ export function settingsOf({ env, cwd }: Pick<Process, 'env' | 'cwd'>, flags: Fl
     HELM_BURST_LIMIT: text('burst-limit', 'HELM_BURST_LIMIT', '100'),
     HELM_CACHE_HOME: cache,
     HELM_CONFIG_HOME: config,
+    HELM_CONTENT_CACHE: text('content-cache', 'HELM_CONTENT_CACHE', `${cache}/content`),
     HELM_DATA_HOME: data,
     HELM_DEBUG: isOn('debug', 'HELM_DEBUG'),
     HELM_KUBEAPISERVER: text('kube-apiserver', 'HELM_KUBEAPISERVER'),

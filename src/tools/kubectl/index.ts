@@ -12,7 +12,7 @@ export { kustomize } from './kustomize-alias.ts';
 export { defineFlag, globalFlags } from './common-flags.ts';
 export { apiVersionOfResource, pathOf, type ApiResource } from './discovery.ts';
 export { isPrintableError } from './errors.ts';
-export { checkSupport, type FlagSpec } from './flags.ts';
+export { checkSupport, deprecationNotices, type FlagSpec } from './flags.ts';
 export { withoutResourceVersion } from './manifests.ts';
 export { PATCH_TYPES } from './patches.ts';
 export { sortKeys, toJson } from './printers/json.ts';

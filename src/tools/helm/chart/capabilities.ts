@@ -1,16 +1,16 @@
-/** The cluster that `helm template` and `helm lint` assume, because they don't connect to one. */
-import { releaseOf } from '#releases';
-import { quoteGo } from '#stdlib';
-import { defineFlag, HelmError, type Invocation } from '../command.ts';
+/** The cluster that `helm template`, `helm lint` and `helm install --dry-run=client` assume, because they don't connect to one. */
+import { quoteGo, type Flags } from '#stdlib';
+import { defineFlag, HelmError } from '../command.ts';
+import { HELM_VERSION } from '../version.ts';
 
-/** The versions of each API group that Helm 3.19 knows, in its order. */
+/** The versions of each API group that Helm 4.2 knows, in its order. */
 const GROUP_VERSIONS: Readonly<Record<string, string>> = {
   'admissionregistration.k8s.io': 'v1 v1alpha1 v1beta1',
   'internal.apiserver.k8s.io': 'v1alpha1',
   apps: 'v1 v1beta1 v1beta2',
   'authentication.k8s.io': 'v1 v1alpha1 v1beta1',
   'authorization.k8s.io': 'v1 v1beta1',
-  autoscaling: 'v1 v2 v2beta1 v2beta2',
+  autoscaling: 'v1 v2',
   batch: 'v1 v1beta1',
   'certificates.k8s.io': 'v1 v1beta1 v1alpha1',
   'coordination.k8s.io': 'v1alpha2 v1beta1 v1',
@@ -23,9 +23,9 @@ const GROUP_VERSIONS: Readonly<Record<string, string>> = {
   policy: 'v1 v1beta1',
   'rbac.authorization.k8s.io': 'v1 v1beta1 v1alpha1',
   'resource.k8s.io': 'v1 v1beta2 v1beta1 v1alpha3',
-  'scheduling.k8s.io': 'v1alpha1 v1beta1 v1',
+  'scheduling.k8s.io': 'v1alpha2 v1beta1 v1',
   'storage.k8s.io': 'v1beta1 v1 v1alpha1',
-  'storagemigration.k8s.io': 'v1alpha1',
+  'storagemigration.k8s.io': 'v1beta1',
   'apiextensions.k8s.io': 'v1beta1 v1',
 };
 
@@ -37,24 +37,24 @@ export interface Capabilities {
   readonly apiVersions: readonly string[];
 }
 
-/** Keeps the numbers of a version and drops a suffix such as `-gke.100`. */
+/** Returns a version with its `v`, and with any suffix such as `-gke.100`. */
 function parseKubeVersion(text: string): string {
   const refuse = (reason: string): HelmError => new HelmError(`invalid kube version '${text}': ${reason}`);
   const numbers = /^\s*v?(\d+(?:\.\d+)*)/.exec(text)?.[1]?.split('.');
   if (!numbers) throw refuse(`could not parse ${quoteGo(text)} as version`);
   if (numbers.length < 2) throw refuse(`illegal version string ${quoteGo(text)}`);
   if (/^0\d/.test(numbers[0]!)) throw refuse(`illegal zero-prefixed version component ${quoteGo(numbers[0]!)} in ${quoteGo(text)}`);
-  return `v${numbers.map(Number).join('.')}`;
+  return text.trim().replace(/^v?/, 'v');
 }
 
 /** Returns Helm's built-in capabilities, with the version from --kube-version. Throws HelmError. */
 export function assumedCapabilities(
-  { process, flags }: Pick<Invocation, 'process' | 'flags'>,
+  flags: Flags,
   moreApiVersions: readonly string[] = [],
 ): Capabilities {
   const known = Object.entries(GROUP_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`));
   return {
-    kubeVersion: parseKubeVersion(flags.text('kube-version') || releaseOf(process).helmKubeVersion),
+    kubeVersion: parseKubeVersion(flags.text('kube-version') || `${HELM_VERSION.KubeClientVersion}.0`),
     apiVersions: ['v1', ...known, ...moreApiVersions],
   };
 }

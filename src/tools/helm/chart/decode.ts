@@ -3,7 +3,8 @@ import { isObject } from '#stdlib';
 import { textOf } from '#stdlib/template';
 import { readYaml, YamlError } from '#stdlib/yaml';
 import { HelmError } from '../command.ts';
-import { withFloats } from '../values/tables.ts';
+import { wrapErrors } from '../errors.ts';
+import { mergeInto, withFloats } from '../values/tables.ts';
 import type { Values } from './chart.ts';
 
 /** Describes a Go type to decode into. For an anonymous struct, `name` is the text of the struct's definition. */
@@ -22,6 +23,8 @@ export const STRING_MAP: GoType = { name: 'map[string]string', entries: 'string'
 interface FieldLocation {
   readonly struct: string;
   readonly path: readonly string[];
+  /** Whether a field that the struct doesn't have is an error. */
+  readonly isStrict: boolean;
 }
 
 function mismatch(value: unknown, type: GoType, { struct, path }: FieldLocation): HelmError {
@@ -32,13 +35,15 @@ function mismatch(value: unknown, type: GoType, { struct, path }: FieldLocation)
   return new HelmError(`error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${found} into Go ${target} of type ${name}`);
 }
 
-function decodeFields(table: Values, name: string, fields: Readonly<Record<string, GoType>>, { path }: FieldLocation): Values {
+function decodeFields(table: Values, name: string, fields: Readonly<Record<string, GoType>>, { path, isStrict }: FieldLocation): Values {
   const struct = name.startsWith('struct') ? '' : name.slice(name.indexOf('.') + 1);
   const keys = Object.keys(table).sort();
+  const stray = keys.find((key) => isStrict && !Object.keys(fields).some((field) => field.toLowerCase() === key.toLowerCase()));
+  if (stray !== undefined) throw new HelmError(`error unmarshaling JSON: while decoding JSON: json: unknown field "${stray}"`);
   const decoded: Values = {};
   for (const [field, type] of Object.entries(fields)) {
     const key = keys.findLast((each) => each.toLowerCase() === field.toLowerCase());
-    const value = key === undefined ? null : decode(table[key], type, { struct, path: [...path, field] });
+    const value = key === undefined ? null : decode(table[key], type, { struct, path: [...path, field], isStrict });
     if (value !== null) decoded[field] = value;
   }
   return decoded;
@@ -61,7 +66,7 @@ function decode(value: unknown, type: GoType, location: FieldLocation): unknown 
 }
 
 /** Reads the first document of a text into a struct or a map. An empty document gives null. Throws HelmError. */
-export function decodeYaml(content: string | Uint8Array, type: GoType): Values | null {
+export function decodeYaml(content: string | Uint8Array, type: GoType, isStrict = false): Values | null {
   let value: unknown;
   try {
     value = readYaml(typeof content === 'string' ? content : decodeText(content));
@@ -69,7 +74,7 @@ export function decodeYaml(content: string | Uint8Array, type: GoType): Values |
     if (!(error instanceof YamlError)) throw error;
     throw new HelmError(`error converting YAML to JSON: ${error.message}`);
   }
-  return decode(value, type, { struct: '', path: [] }) as Values | null;
+  return decode(value, type, { struct: '', path: [], isStrict }) as Values | null;
 }
 
 /**
@@ -82,6 +87,19 @@ export function decodeText(bytes: Uint8Array): string {
   return textOf(bytes).replace(/^\ufeff/, '');
 }
 
-/** Reads a values file. `name` is the Go type that an error mentions. Throws HelmError. */
-export const decodeValues = (content: Uint8Array, name = 'map[string]interface {}'): Values =>
+/** Reads the first document of a values file. `name` is the Go type that an error mentions. Throws HelmError. */
+export const decodeValues = (content: string | Uint8Array, name = 'map[string]interface {}'): Values =>
   decodeYaml(content, { name, entries: 'interface {}' }) ?? {};
+
+/** Splits a YAML stream. A `---` on the first line stays in its document, so that line numbers in errors count it. */
+export const splitDocuments = (text: string): string[] => text.split(/(?<=\n)---[ \t]*(?:#.*)?\r?(?:\n|$)/);
+
+/** Reads a values file, in which later documents override earlier ones. Throws HelmError. */
+export function loadValues(content: Uint8Array): Values {
+  const values: Values = {};
+  for (const document of splitDocuments(decodeText(content))) {
+    const overrides = wrapErrors('cannot unmarshal yaml document', () => decodeValues(document));
+    mergeInto(values, overrides);
+  }
+  return values;
+}

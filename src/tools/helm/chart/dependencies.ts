@@ -3,6 +3,7 @@ import { isObject, quoteGo } from '#stdlib';
 import { satisfies } from '../engine/semver.ts';
 import { coalesceValues, mergeDefaults, mergeTables } from '../values/coalesce.ts';
 import { formatValue, getKey, tableAt } from '../values/tables.ts';
+import { logLine } from '../log.ts';
 import type { Chart, Dependency, Values } from './chart.ts';
 import type { Warn } from './warnings.ts';
 
@@ -29,6 +30,8 @@ function instancesOf({ metadata: { dependencies: entries = [] }, dependencies: s
   return [...subcharts.filter((chart) => !matches.some((found) => found.includes(chart))), ...declared];
 }
 
+const NOT_BOOLEAN = 'returned non-bool value';
+
 /** Returns the booleans that enable or disable a dependency: the value of its first valid condition, or else the values of its tags. */
 function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scope, invalid: Record<'tags' | 'paths', string[]>): boolean[] {
   const read = (keys: readonly string[]): unknown =>
@@ -37,12 +40,12 @@ function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scop
   for (const tag of tags) {
     const value = read(['tags', tag]);
     if (typeof value === 'boolean') found.push(value);
-    else if (value !== undefined) invalid.tags.push(`95: Warning: Tag '${tag}' for chart ${name}`);
+    else if (value !== undefined) invalid.tags.push(logLine('WARN', NOT_BOOLEAN, { tag, chart: name }));
   }
   for (const path of condition.trim().split(',').filter(Boolean)) {
     const value = read([...scope.keys, ...path.split('.')]);
     if (typeof value === 'boolean') return [value];
-    if (value !== undefined && !isObject(value)) invalid.paths.push(`64: Warning: Condition path '${path}' for chart ${name}`);
+    if (value !== undefined && !isObject(value)) invalid.paths.push(logLine('WARN', NOT_BOOLEAN, { path, chart: name }));
   }
   return found;
 }
@@ -61,8 +64,9 @@ function defaultsWithImports(chart: Chart, entries: readonly Dependency[], warn:
       longForm(item).map(({ child, parent }): Values => {
         const table = tableAt(defaults, `${name}.${child}`.split('.'));
         if (isObject(table)) return parent === '.' ? table : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), table);
-        const [line, source] = isObject(item) ? [270, ` from chart ${name}`] : [287, ''];
-        warn(`dependencies.go:${line}: Warning: ImportValues missing table${source}: ${quoteGo(table)} is not a table`);
+        const error = `${quoteGo(table)} is not a table`;
+        if (isObject(item)) warn(logLine('WARN', 'ImportValues missing table from chart', { chart: name, error }));
+        else warn(logLine('WARN', 'ImportValues missing table', { error }));
         return {};
       }),
     ),
@@ -87,7 +91,7 @@ function build(chart: Chart, outer: Scope | undefined, warnings: Warnings): Char
 
   const invalid = { tags: [] as string[], paths: [] as string[] };
   const switches = scope ? named.map((entry) => switchesOf(entry, scope, invalid)) : [];
-  for (const text of [...invalid.tags, ...invalid.paths]) warnings.switches(`dependencies.go:${text} returned non-bool value`);
+  for (const text of [...invalid.tags, ...invalid.paths]) warnings.switches(text);
   const isOn = ({ name }: { name: string }): boolean =>
     switches.every((found, at) => named[at]!.name !== name || found.length === 0 || found.includes(true));
 

@@ -2,8 +2,9 @@
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
 import { HelmError } from '../command.ts';
+import { logLine } from '../log.ts';
 import type { Chart, ChartFile, ChartLock, Values } from './chart.ts';
-import { decodeValues } from './decode.ts';
+import { loadValues } from './decode.ts';
 import { withContext, wrapErrors } from '../errors.ts';
 import { readLocalFile, withPathError } from './file-errors.ts';
 import { checkMetadata, decodeLock, decodeMetadata, type UncheckedMetadata } from './metadata.ts';
@@ -41,17 +42,17 @@ interface SpecialFile {
 const SPECIAL_FILES: ReadonlyMap<string, SpecialFile> = new Map(
   Object.entries<SpecialFile>({
     'Chart.lock': { read: (data) => ({ lock: decodeLock(data) }) },
-    'values.yaml': { read: (data) => ({ values: decodeValues(data) }) },
+    'values.yaml': { read: (data) => ({ values: loadValues(data) }) },
     'values.schema.json': { read: (schema) => ({ schema }) },
     'requirements.yaml': {
       read: (data, { metadata }) => ({ metadata: { ...metadata, ...decodeMetadata(data) } }),
       migration:
-        'load.go:120: Warning: Dependencies are handled in Chart.yaml since apiVersion "v2". We recommend migrating dependencies to Chart.yaml.',
+        'Warning: Dependencies are handled in Chart.yaml since apiVersion "v2". We recommend migrating dependencies to Chart.yaml.',
     },
     'requirements.lock': {
       read: (data) => ({ lock: decodeLock(data) }),
       migration:
-        'load.go:138: Warning: Dependency locking is handled in Chart.lock since apiVersion "v2". We recommend migrating to Chart.lock.',
+        'Warning: Dependency locking is handled in Chart.lock since apiVersion "v2". We recommend migrating to Chart.lock.',
     },
   }),
 );
@@ -72,7 +73,7 @@ function declarationsOf(raw: readonly ChartFile[], warn: Warn): Declarations {
   for (const file of raw) {
     const special = SPECIAL_FILES.get(file.name);
     if (!special) continue;
-    if (special.migration && declared.metadata?.apiVersion !== 'v1') warn(special.migration);
+    if (special.migration && declared.metadata?.apiVersion !== 'v1') warn(logLine('INFO', special.migration));
     declared = { ...declared, ...decodeFile(file, (data) => special.read(data, declared)) };
   }
   return declared;

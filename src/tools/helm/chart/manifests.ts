@@ -1,22 +1,22 @@
-/** Splits rendered templates into manifests and hooks, and sorts them in the order of installation, as Helm's `pkg/releaseutil` does. */
+/** Splits rendered templates into manifests and hooks, and sorts them in the order of installation, as Helm's `pkg/release/v1/util` does. */
 import type { Process } from '#host';
 import { baseName } from '#shell';
-import { quoteGo } from '#stdlib';
 import { decodeYaml, STRING_MAP, type GoType } from './decode.ts';
 import { wrapErrors } from '../errors.ts';
+import { logLine } from '../log.ts';
 import type { Warn } from './warnings.ts';
 
 /** When a hook runs. */
 export type HookEvent = `${'pre' | 'post'}-${'install' | 'delete' | 'upgrade' | 'rollback'}` | 'test';
 
-/** A hook, in the JSON shape of Helm's release record. A time is empty until the hook has run. */
+/** A hook, in the JSON shape of Helm's release record. A time is empty or missing until the hook has run. */
 export interface Hook {
   readonly name: string;
   readonly kind: string;
   readonly path: string;
   readonly manifest: string;
   readonly events: readonly HookEvent[];
-  readonly last_run: { readonly started_at: string; readonly completed_at: string; readonly phase: string };
+  readonly last_run: { readonly started_at?: string; readonly completed_at?: string; readonly phase: string };
   readonly weight?: number;
   readonly delete_policies?: readonly string[];
   readonly output_log_policies?: readonly string[];
@@ -33,7 +33,8 @@ export interface Manifest {
 const INSTALL_ORDER = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget
   ServiceAccount Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole
   ClusterRoleList ClusterRoleBinding ClusterRoleBindingList Role RoleList RoleBinding RoleBindingList Service DaemonSet Pod
-  ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService`.split(/\s+/);
+  ReplicationController ReplicaSet Deployment HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService
+  MutatingWebhookConfiguration ValidatingWebhookConfiguration`.split(/\s+/);
 
 /** Sorts by a list of kinds. Other kinds come last, in alphabetical order, and items of one kind keep their order. */
 export function sortByKind<Item extends { readonly kind: string }>(items: readonly Item[], order: readonly string[]): Item[] {
@@ -41,12 +42,15 @@ export function sortByKind<Item extends { readonly kind: string }>(items: readon
   return items.toSorted((a, b) => rank(a) - rank(b) || Number(a.kind > b.kind) - Number(a.kind < b.kind));
 }
 
-/** Splits a text into documents at each line that starts with `---`. Like Helm, it splits the raw text without parsing the YAML. */
+/**
+ * Splits a text into documents at each line that starts with `---`. Like Helm, it splits the raw text without parsing the YAML, and keeps
+ * the white space at the end of the last document.
+ */
 export const splitManifests = (text: string): string[] =>
   text
-    .trim()
+    .trimStart()
     .split(/(?:^|\n)---\s*/)
-    .map((part) => part.trim())
+    .map((part, at, all) => (at < all.length - 1 ? part.trim() : part.trimStart()))
     .filter(Boolean);
 
 /** Returns a document as Helm prints it, under the name of its template. */
@@ -59,7 +63,7 @@ interface Head {
 }
 
 const HEAD: GoType = {
-  name: 'releaseutil.SimpleHead',
+  name: 'util.SimpleHead',
   fields: {
     apiVersion: 'string',
     kind: 'string',
@@ -110,7 +114,7 @@ export async function sortManifests(
       const hook = events === undefined ? undefined : toHook(manifest, head.metadata!);
       if (events === undefined) manifests.push(manifest);
       else if (hook) hooks.push(hook);
-      else warn(`manifest_sorter.go:199: info: skipping unknown hook: ${quoteGo(events)}`);
+      else warn(logLine('INFO', 'skipping unknown hooks', { hookTypes: events }));
     }
   }
   return { manifests: sortByKind(manifests, INSTALL_ORDER), hooks: sortByKind(hooks, INSTALL_ORDER) };

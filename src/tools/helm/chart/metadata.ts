@@ -6,9 +6,9 @@ import type { ChartLock, ChartMetadata, Dependency, Values } from './chart.ts';
 import { decodeYaml, STRING_LIST, STRING_MAP, type GoType } from './decode.ts';
 
 const DEPENDENCIES: GoType = {
-  name: '[]*chart.Dependency',
+  name: '[]*v2.Dependency',
   items: {
-    name: 'chart.Dependency',
+    name: 'v2.Dependency',
     fields: {
       name: 'string',
       version: 'string',
@@ -23,7 +23,7 @@ const DEPENDENCIES: GoType = {
 };
 
 const METADATA: GoType = {
-  name: 'chart.Metadata',
+  name: 'v2.Metadata',
   fields: {
     name: 'string',
     home: 'string',
@@ -32,8 +32,8 @@ const METADATA: GoType = {
     description: 'string',
     keywords: STRING_LIST,
     maintainers: {
-      name: '[]*chart.Maintainer',
-      items: { name: 'chart.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
+      name: '[]*v2.Maintainer',
+      items: { name: 'v2.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
     },
     icon: 'string',
     apiVersion: 'string',
@@ -48,7 +48,7 @@ const METADATA: GoType = {
   },
 };
 
-const LOCK: GoType = { name: 'chart.Lock', fields: { generated: 'string', digest: 'string', dependencies: DEPENDENCIES } };
+const LOCK: GoType = { name: 'v2.Lock', fields: { generated: 'string', digest: 'string', dependencies: DEPENDENCIES } };
 
 /** Chart.yaml before it is validated. */
 export type UncheckedMetadata = Partial<Omit<ChartMetadata, 'maintainers' | 'dependencies'>> & {
@@ -63,7 +63,8 @@ const omitEmpty = <Fields extends object>(fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value))) as Fields;
 
 /** Reads Chart.yaml or requirements.yaml. Throws HelmError. */
-export const decodeMetadata = (content: Uint8Array): UncheckedMetadata => omitEmpty(decodeYaml(content, METADATA) ?? {});
+export const decodeMetadata = (content: Uint8Array, isStrict = false): UncheckedMetadata =>
+  omitEmpty(decodeYaml(content, METADATA, isStrict) ?? {});
 
 const completeDependency = (dependency: Partial<Dependency>): Dependency => ({ name: '', repository: '', ...omitEmpty(dependency) });
 
@@ -105,7 +106,7 @@ function checkDependencies(entries: readonly (Partial<Dependency> | null)[]): De
 /** The fields that every chart needs, each with a test of its value. */
 const REQUIRED_FIELDS = {
   apiVersion: () => true,
-  // Also reject `.` and `..`, unlike Helm 3.19. Unpacking a chart with such a name would write outside its directory.
+  // Unpacking a chart with such a name would write outside its directory.
   name: (name: string) => !/\/|^\.\.?$/.test(name),
   version: (version: string) => Boolean(parseVersion(version)),
 };

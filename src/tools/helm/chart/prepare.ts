@@ -2,7 +2,7 @@
 import type { Process } from '#host';
 import { HelmError } from '../command.ts';
 import { renderChart, type RenderInput } from '../engine/render.ts';
-import { satisfies } from '../engine/semver.ts';
+import { satisfies, withoutSuffix } from '../engine/semver.ts';
 import { coalesceValues } from '../values/coalesce.ts';
 import { checkValues } from '../values/schema/check.ts';
 import type { Chart, ChartFile, Values } from './chart.ts';
@@ -42,7 +42,8 @@ export class RenderFailure extends HelmError {
   }
 }
 
-function collectCrds({ metadata, files, dependencies }: Chart, prefix = ''): ChartFile[] {
+/** Returns the files in the `crds/` directories of a chart and its subcharts. */
+export function collectCrds({ metadata, files, dependencies }: Chart, prefix = ''): ChartFile[] {
   const path = `${prefix}${metadata.name}/`;
   const own = files.filter(({ name }) => name.startsWith('crds/') && /\.(?:ya?ml|json)$/i.test(name));
   return [
@@ -59,7 +60,7 @@ export const chartCrds = (chart: Chart, config: Values): ChartFile[] =>
 async function render(process: Process, chart: Chart, input: RenderInput): Promise<Map<string, string>> {
   const wanted = chart.metadata.kubeVersion;
   const { kubeVersion } = input.capabilities;
-  if (wanted && !satisfies(kubeVersion, wanted))
+  if (wanted && !satisfies(withoutSuffix(kubeVersion), wanted))
     throw new RenderFailure(`chart requires kubeVersion: ${wanted} which is incompatible with Kubernetes ${kubeVersion}`);
   await process.yield();
   try {

@@ -4,6 +4,7 @@ import { directoryName, entriesOf, GzipError, joinPath, loadGzip, resolvePath, T
 import { HelmIgnoreError, parseHelmIgnore, quoteGo } from '#stdlib';
 import { cleanPath } from '../clean-path.ts';
 import { HelmError } from '../command.ts';
+import { logLine } from '../log.ts';
 import type { ChartFile } from './chart.ts';
 import { wrapErrors } from '../errors.ts';
 import { withPathError } from './file-errors.ts';
@@ -22,7 +23,7 @@ export class SizeBudget {
 
   spend(bytes: number): void {
     this.#left -= bytes;
-    if (this.#left <= 0) throw new HelmError(`decompressed chart is larger than the maximum file size ${CHART_BYTES_MAX}`);
+    if (this.#left <= 0) throw new HelmError(`decompressed chart is larger than the maximum size ${CHART_BYTES_MAX}`);
   }
 }
 
@@ -51,7 +52,7 @@ export function readDirectory(files: Files, root: string, budget: SizeBudget, wa
       if (files.stat(path, { follow: false })?.kind === 'symlink') {
         const target = resolvePath(directoryName(path), files.readLink(path));
         if (!stat) throw new HelmError(`error evaluating symlink ${path}: lstat ${target}: no such file or directory`);
-        warn(`walk.go:75: found symbolic link in path: ${path} resolves to ${target}. Contents of linked file included and used`);
+        warn(logLine('INFO', 'found symbolic link in path. Contents of linked file included and used', { path, resolved: target }));
       }
       if (!stat || isIgnored(name, stat.kind === 'directory')) continue;
       if (stat.kind === 'directory') {

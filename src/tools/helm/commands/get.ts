@@ -28,29 +28,36 @@ const printValues: Print = (invocation, release) => {
   return printOutput(invocation, sortKeys(values), () => `${title} VALUES:\n${writeYaml(values)}`);
 };
 
-const printMetadata: Print = (invocation, { name, namespace, version: revision, info: { status, last_deployed }, chart: { metadata } }) => {
-  const { name: chart, version, appVersion = '', annotations, dependencies } = metadata;
-  const deployedAt = wholeSeconds(last_deployed);
-  const optional = { ...(annotations && { annotations }), ...(dependencies?.length && { dependencies }) };
+const pairsText = (pairs: Readonly<Record<string, string>> = {}): string =>
+  Object.entries(pairs)
+    .map((pair) => pair.join('='))
+    .sort()
+    .join();
+
+const APPLY_METHODS = { ssa: 'server-side apply', csa: 'client-side apply' };
+
+const printMetadata: Print = (invocation, release) => {
+  const { name, namespace, version: revision, labels, apply_method: applyMethod } = release;
+  const { name: chart, version, appVersion = '', annotations, dependencies = [] } = release.chart.metadata;
+  const { status } = release.info;
+  const deployedAt = wholeSeconds(release.info.last_deployed);
+  const dependencyNames = dependencies.map((dependency) => dependency.name).sort();
   const lines = [
     `NAME: ${name}`,
     `CHART: ${chart}`,
     `VERSION: ${version}`,
     `APP_VERSION: ${appVersion}`,
-    `ANNOTATIONS: ${Object.entries(annotations ?? {})
-      .map((pair) => pair.join('='))
-      .sort()
-      .join()}`,
-    `DEPENDENCIES: ${(dependencies ?? [])
-      .map((dependency) => dependency.name)
-      .sort()
-      .join()}`,
+    `ANNOTATIONS: ${pairsText(annotations)}`,
+    `LABELS: ${pairsText(labels)}`,
+    `DEPENDENCIES: ${dependencyNames.join()}`,
     `NAMESPACE: ${namespace}`,
     `REVISION: ${revision}`,
     `STATUS: ${status}`,
     `DEPLOYED_AT: ${deployedAt}`,
+    `APPLY_METHOD: ${applyMethod ? APPLY_METHODS[applyMethod] : 'client-side apply (defaulted)'}`,
   ];
-  const data = { name, chart, version, appVersion, ...optional, namespace, revision, status, deployedAt };
+  const details = { ...(annotations && { annotations }), labels: sortKeys(labels), ...(dependencies.length > 0 && { dependencies }) };
+  const data = { name, chart, version, appVersion, ...details, namespace, revision, status, deployedAt, ...(applyMethod && { applyMethod }) };
   return printOutput(invocation, data, () => `${lines.join('\n')}\n`);
 };
 

@@ -1,11 +1,12 @@
 /** `helm install` installs a chart as a new release. */
-import { defineFlag, type HelmCommand } from '../command.ts';
+import type { HelmCommand } from '../command.ts';
 import { withContext } from '../errors.ts';
 import { outputFormat } from '../output.ts';
 import { loadRequest } from '../release/deploy.ts';
 import { installRelease } from '../release/install.ts';
+import { checkDryRun } from '../release/modes.ts';
 import { NAME_FLAGS, nameAndChart } from '../release/name.ts';
-import { DEPLOY_FLAGS, parseLabels } from '../release/options.ts';
+import { DEPLOY_FLAGS, INSTALL_FLAGS, parseLabels } from '../release/options.ts';
 import { printResult } from '../release/print.ts';
 
 export const install: HelmCommand = {
@@ -18,13 +19,15 @@ or a name in a repository that you've added. Override its values with -f or --se
   usage: '[NAME] [CHART]',
   argCount: [1, Infinity],
   completes: ['none', 'charts', 'none'],
-  flags: [...DEPLOY_FLAGS, ...NAME_FLAGS, defineFlag('replace', 'bool', 'reuse the name of a release that failed or was uninstalled')],
+  flags: [...DEPLOY_FLAGS, ...NAME_FLAGS, ...INSTALL_FLAGS],
   async run(invocation) {
     outputFormat(invocation);
     parseLabels(invocation);
+    await checkDryRun(invocation);
+    const options = { replaces: invocation.flags.on('replace'), isServerSide: invocation.flags.on('server-side') };
     const release = await withContext('INSTALLATION FAILED', async () => {
       const { name, reference } = await nameAndChart(invocation);
-      return installRelease(invocation, await loadRequest(invocation, name, reference), invocation.flags.on('replace'));
+      return installRelease(invocation, await loadRequest(invocation, name, reference), options);
     });
     await printResult(invocation, release);
   },

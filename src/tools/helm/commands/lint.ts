@@ -18,10 +18,9 @@ function chartsBelow(process: Process, directory: string): string[] {
 }
 
 async function run({ process, flags, args, namespace, out }: Invocation): Promise<void> {
-  const capabilities = assumedCapabilities({ process, flags });
-  const named = args.length > 0 ? args : ['.'];
+  const capabilities = assumedCapabilities(flags);
   const subchartsOf = (path: string): string[] => chartsBelow(process, joinPath(path, 'charts').replace(/^\.\//, ''));
-  const paths = [...named, ...(flags.on('with-subcharts') ? named.flatMap(subchartsOf) : [])];
+  const paths = [...args, ...(flags.on('with-subcharts') ? args.flatMap(subchartsOf) : [])];
   const config = await userValues(process, flags);
   const options = { process, config, namespace, capabilities, skipSchema: flags.on('skip-schema-validation') };
   const isQuiet = flags.on('quiet');
@@ -48,8 +47,9 @@ export const lint: HelmCommand = {
   name: 'lint',
   short: 'check a chart for mistakes',
   long: `Checks that a chart is well formed. An [ERROR] is something that will make the installation fail.
-A [WARNING] is something that breaks a convention. The default path is the current directory.`,
+A [WARNING] is something that breaks a convention.`,
   usage: 'PATH',
+  argCount: [1, Infinity],
   completes: ['files'],
   flags: [
     ...VALUE_FLAGS,

@@ -34,8 +34,8 @@ async function selectReleases(invocation: Invocation): Promise<Release[]> {
   await checkReachable(session);
   const matchesName = await nameFilter(invocation);
   const selector = parseSelector(flags.text('selector'));
-  const chosen = STATE_FLAGS.filter((state) => flags.on('all') || flags.on(state));
-  const states = chosen.length > 0 ? chosen : ['deployed', 'failed'];
+  const chosen = STATE_FLAGS.filter((state) => flags.on(state));
+  const states = chosen.length > 0 ? chosen : STATE_FLAGS;
   const revisions = await listRevisions(session, flags.on('all-namespaces') ? undefined : session.namespace);
   // A superseded revision is rarely a release's latest, so --superseded alone searches all revisions.
   const releases = (states.join() === 'superseded' ? revisions : latestOnly(revisions))
@@ -72,13 +72,12 @@ export const list: HelmCommand = {
   name: 'list',
   aliases: ['ls'],
   short: 'list releases',
-  long: `Lists the deployed and failed releases in the namespace. Add -A for all
-namespaces, and -a for releases in any state, such as pending-install.`,
+  long: `Lists the releases in the namespace, whatever their state. Add -A for all
+namespaces, or a flag such as --deployed for only that state.`,
   argCount: [0, 0],
   flags: [
     OUTPUT_FLAG,
     ...STATE_FLAGS.map((state) => defineFlag(state, 'bool', `show releases that are ${state}`)),
-    defineFlag('all', 'bool', 'show releases in any state', { short: 'a' }),
     defineFlag('all-namespaces', 'bool', 'show the releases of all namespaces', { short: 'A' }),
     defineFlag('date', 'bool', 'sort by date instead of by name', { short: 'd' }),
     defineFlag('filter', 'string', 'a regular expression that the names have to match', { short: 'f' }),

@@ -29,6 +29,11 @@ async function passwordOf({ process, flags }: Invocation): Promise<string> {
   return new TextDecoder().decode(await readBytes(process.stdin, INPUT_LENGTH_MAX)).replace(/\r?\n$/, '');
 }
 
+const TIMEOUT_FLAG = defineFlag('timeout', 'duration', 'how long to wait for an index', {
+  initial: '2m0s',
+  ineffective: "the lab's Helm can't change how long a download may take",
+});
+
 const add: HelmCommand = {
   name: 'add',
   short: "register a repository's URL under a short name",
@@ -37,6 +42,8 @@ const add: HelmCommand = {
   argCount: [2, 2],
   flags: [
     ...ACCESS_FLAGS,
+    TIMEOUT_FLAG,
+    defineFlag('allow-deprecated-repos', 'bool', "allow the URLs of Helm's deleted repositories", { ineffective: "the lab can't reach them" }),
     defineFlag('password-stdin', 'bool', 'read the password from standard input'),
     defineFlag('force-update', 'bool', 'replace a repository that has the same name'),
   ],
@@ -71,7 +78,8 @@ const list: HelmCommand = {
   flags: [OUTPUT_FLAG, defineFlag('no-headers', 'bool', "don't print the table's header")],
   run(invocation) {
     const repositories = readRepositories(invocation).map(({ name, url }) => ({ name, url }));
-    if (outputFormat(invocation) === 'table' && repositories.length === 0) throw missingRepository('no repositories to show');
+    if (outputFormat(invocation) === 'table' && repositories.length === 0)
+      return invocation.err(`${missingRepository('no repositories to show').message}\n`);
     const header = invocation.flags.on('no-headers') ? [] : [['NAME', 'URL']];
     return printOutput(invocation, repositories, () => formatRows([...header, ...repositories.map(({ name, url }) => [name, url])]));
   },
@@ -105,17 +113,16 @@ const update: HelmCommand = {
   long: 'Helm searches and installs from a cached copy of each index. Update it to see new chart versions.',
   usage: '[REPO1 [REPO2 ...]]',
   completes: ['repositories'],
-  flags: [defineFlag('fail-on-repo-update-fail', 'bool', "exit with an error if a repository can't be updated")],
+  flags: [TIMEOUT_FLAG],
   async run(invocation) {
-    const { args, flags } = invocation;
+    const { args } = invocation;
     const repositories = readRepositories(invocation);
     if (repositories.length === 0) throw missingRepository('no repositories found. You must add one before updating');
     const unknown = args.find((name) => !repositories.some((one) => one.name === name));
     if (unknown !== undefined) throw new HelmError(`no repositories found matching '${unknown}'.  Nothing will be updated`);
     const chosen = repositories.filter(({ name }) => args.length === 0 || args.includes(name));
     const failed = await refreshIndexes(invocation, chosen);
-    if (failed.length > 0 && flags.on('fail-on-repo-update-fail'))
-      throw new HelmError(`Failed to update the following repositories: [${failed.join(' ')}]`);
+    if (failed.length > 0) throw new HelmError(`failed to update the following repositories: [${failed.join(' ')}]`);
     await invocation.out(UPDATE_COMPLETE);
   },
 };

@@ -4,6 +4,7 @@ import { loadRegexps, PatternError } from '#stdlib';
 import { YamlError } from '#stdlib/yaml';
 import { defineFlag, HelmError, type HelmCommand, type Invocation } from '../command.ts';
 import { constraintProblem, satisfies } from '../engine/semver.ts';
+import { logLine } from '../log.ts';
 import { formatRows, OUTPUT_FLAG, outputFormat, printOutput } from '../output.ts';
 import { NoInternetError } from '../repo/download.ts';
 import type { IndexEntry } from '../repo/index-file.ts';
@@ -23,7 +24,7 @@ export async function listCharts(invocation: Invocation): Promise<Listed[]> {
       listed.push(cachedIndex(invocation, name).map((entry) => ({ reference: `${name}/${entry.name}`, entry })));
     } catch (error) {
       if (!(error instanceof HelmError || error instanceof YamlError)) throw error;
-      await invocation.err(`WARNING: Repo "${name}" is corrupt or missing. Try 'helm repo update'.\nWARNING: ${error.message}\n`);
+      await invocation.err(logLine('WARN', 'repo is corrupt or missing', { repo: name, error: error.message }));
     }
   }
   return listed.flat();

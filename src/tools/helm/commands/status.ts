@@ -1,7 +1,7 @@
-/** `helm status` shows the state of a release, and optionally of its objects. */
-import { formatLabelSelector, isNotFound, type Table } from '#apimachinery';
-import { TablePrinter, type Session } from '#kubectl';
-import { defineFlag, type HelmCommand, type Invocation } from '../command.ts';
+/** `helm status` shows the state of a release, and of its objects. */
+import { formatLabelSelector, StatusError, type Table } from '#apimachinery';
+import { sortKeys, TablePrinter, type Session } from '#kubectl';
+import type { HelmCommand, Invocation } from '../command.ts';
 import { buildResources, objectPath, type Resource } from '../kube/resources.ts';
 import { OUTPUT_FLAG, outputFormat, printOutput } from '../output.ts';
 import { REVISION_FLAG } from '../release/options.ts';
@@ -19,23 +19,27 @@ function podSelectorOf({ api, object }: Resource): string | undefined {
   return selector?.matchLabels && formatLabelSelector({ matchLabels: selector.matchLabels });
 }
 
-/** Gets the release's objects and its workloads' pods, grouped by version and kind. Objects that don't exist are left out. */
+/** Gets the release's objects and its workloads' pods, grouped by version and kind. As in Helm, what the server refuses is left out. */
 async function getObjects(session: Session, { manifest }: Release, accept: string): Promise<Record<string, unknown[]>> {
   const groups: Record<string, unknown[]> = {};
   const podLists = new Set<string>();
-  for (const resource of await buildResources(session, manifest)) {
+  async function add(group: string, path: string, labelSelector?: string): Promise<boolean> {
     try {
-      const live = await session.json({ method: 'GET', path: objectPath(resource), accept });
-      (groups[`${resource.api.version}/${resource.api.kind}`] ??= []).push(live);
+      const found = await session.json({ method: 'GET', path, query: { labelSelector }, accept });
+      (groups[group] ??= []).push(sortKeys(found));
+      return true;
     } catch (error) {
-      if (isNotFound(error)) continue;
+      if (error instanceof StatusError) return false;
       throw error;
     }
+  }
+  for (const resource of await buildResources(session, manifest)) {
+    if (!resource.object.metadata.name || !(await add(`${resource.api.version}/${resource.api.kind}`, objectPath(resource)))) continue;
     const labelSelector = podSelectorOf(resource);
     const path = `/api/v1/namespaces/${resource.object.metadata.namespace}/pods`;
     if (!labelSelector || podLists.has(`${path} ${labelSelector}`)) continue;
     podLists.add(`${path} ${labelSelector}`);
-    (groups['v1/Pod(related)'] ??= []).push(await session.json({ method: 'GET', path, query: { labelSelector }, accept }));
+    await add('v1/Pod(related)', path, labelSelector);
   }
   return groups;
 }
@@ -49,27 +53,22 @@ function tablesText(groups: Readonly<Record<string, readonly unknown[]>>): strin
 }
 
 async function run(invocation: Invocation): Promise<void> {
-  const { session, flags } = invocation;
+  const { session } = invocation;
   const accept = outputFormat(invocation) === 'table' ? AS_TABLE : 'application/json';
   const release = await namedRevision(invocation);
-  const resources = flags.on('show-resources') ? await getObjects(session, release, accept) : undefined;
-  const { chart: _, ...json } = releaseJson(resources ? { ...release, info: { ...release.info, resources } } : release);
+  const resources = await getObjects(session, release, accept);
+  const { chart: _, ...json } = releaseJson(Object.keys(resources).length > 0 ? { ...release, info: { ...release.info, resources } } : release);
   await printOutput(invocation, json, () =>
-    statusText(release, { showsDescription: flags.on('show-desc'), resources: tablesText(resources ?? {}) }),
+    statusText(release, { resources: tablesText(resources) }),
   );
 }
 
 export const status: HelmCommand = {
   name: 'status',
-  short: 'show the status of a release',
+  short: 'show the status of a release and its objects',
   usage: 'RELEASE_NAME',
   argCount: [1, 1],
   completes: ['releases', 'none'],
-  flags: [
-    OUTPUT_FLAG,
-    REVISION_FLAG,
-    defineFlag('show-desc', 'bool', "also show the revision's description, which says why it failed"),
-    defineFlag('show-resources', 'bool', "also show the release's objects and their pods"),
-  ],
+  flags: [OUTPUT_FLAG, REVISION_FLAG],
   run,
 };

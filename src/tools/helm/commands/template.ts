@@ -1,6 +1,6 @@
-/** `helm template`: renders a chart and prints its objects. It needs no cluster, unless --validate or --dry-run=server asks for one. */
+/** `helm template`: renders a chart and prints its objects. It needs no cluster, unless --dry-run=server asks for one. */
 import { resolvePath } from '#shell';
-import { compilePathPattern } from '#stdlib';
+import { compilePathPattern, quoteGo } from '#stdlib';
 import { assumedCapabilities, KUBE_VERSION_FLAG } from '../chart/capabilities.ts';
 import { wrapError } from '../errors.ts';
 import { withPathError } from '../chart/file-errors.ts';
@@ -11,8 +11,10 @@ import { clusterCapabilities, clusterLookup } from '../kube/capabilities.ts';
 import { findAdoptable } from '../kube/ownership.ts';
 import { buildResources } from '../kube/resources.ts';
 import { loadRequest } from '../release/deploy.ts';
-import { checkInstallable, NAME_FLAGS, nameAndChart, releaseNameProblem } from '../release/name.ts';
-import { DEPLOY_FLAGS, dryRunMode } from '../release/options.ts';
+import { checkInstallation } from '../release/install.ts';
+import { checkDryRun, dryRunFlag, dryRunMode } from '../release/modes.ts';
+import { NAME_FLAGS, nameAndChart } from '../release/name.ts';
+import { DEPLOY_FLAGS, INSTALL_FLAGS } from '../release/options.ts';
 import { writeFile } from '../repo/disk.ts';
 
 type Document = Pick<Manifest, 'path' | 'manifest'>;
@@ -22,29 +24,29 @@ async function validate({ session, flags, namespace }: Invocation, name: string,
   let context = 'unable to build kubernetes objects from release manifest';
   try {
     const resources = await buildResources(session, manifest);
-    context = 'Unable to continue with install';
+    context = 'unable to continue with install';
     if (!flags.on('is-upgrade')) await findAdoptable(session, resources, { name, namespace }, flags.on('take-ownership'));
   } catch (error) {
     throw wrapError(context, error);
   }
 }
 
+const usesCluster = (invocation: Invocation): boolean => invocation.flags.on('validate') || dryRunMode(invocation) === 'server';
+
 async function render(invocation: Invocation, name: string, reference: string): Promise<PreparedRelease> {
   const { process, flags, namespace } = invocation;
-  const assumed = assumedCapabilities(invocation, flags.list('api-versions'));
+  const assumed = assumedCapabilities(flags, flags.list('api-versions'));
   const request = await loadRequest(invocation, name, reference);
-  checkInstallable(request);
-  const problem = releaseNameProblem(name);
-  if (problem) throw new HelmError(`release name "${name}": ${problem}`);
-  const usesCluster = flags.given('dry-run') && dryRunMode(invocation) !== 'client';
-  if (flags.on('validate') && (flags.given('kube-version') || flags.given('api-versions')))
-    await invocation.err("WARNING: --validate uses the cluster's versions and ignores --kube-version and --api-versions\n");
+  const isOnServer = usesCluster(invocation);
+  await checkInstallation(invocation, request, isOnServer ? 'server' : 'client');
+  if (isOnServer && (flags.given('kube-version') || flags.given('api-versions')))
+    await invocation.err("WARNING: --dry-run=server uses the cluster's versions and ignores --kube-version and --api-versions\n");
   const isUpgrade = flags.on('is-upgrade');
   return prepareRelease(request.chart, request.config, {
     process,
     release: { name, namespace, revision: 1, isInstall: !isUpgrade, isUpgrade },
-    capabilities: flags.on('validate') ? await clusterCapabilities(invocation) : assumed,
-    ...(usesCluster && { lookup: clusterLookup(invocation) }),
+    capabilities: isOnServer ? await clusterCapabilities(invocation) : assumed,
+    ...(isOnServer && { lookup: clusterLookup(invocation) }),
     skipSchema: flags.on('skip-schema-validation'),
   });
 }
@@ -88,6 +90,9 @@ async function run(invocation: Invocation): Promise<void> {
   const { flags, settings } = invocation;
   const outputDirectory = flags.text('output-dir');
   if (outputDirectory && flags.given('show-only')) throw new HelmError("--show-only and --output-dir can't be used together");
+  if (dryRunMode(invocation) === 'none')
+    throw new HelmError(`invalid dry-run value (${quoteGo(flags.text('dry-run'))}). Must be "server" or "client"`);
+  await checkDryRun(invocation);
   const { name, reference } = await nameAndChart(invocation, 'release-name');
   const prepared = await render(invocation, name, reference).catch(async (error: unknown) => {
     if (!(error instanceof RenderFailure)) throw error;
@@ -96,7 +101,7 @@ async function run(invocation: Invocation): Promise<void> {
     if (error.output !== '') await print(invocation, error.output, []);
     throw error;
   });
-  if (flags.on('validate')) await validate(invocation, name, prepared.manifest);
+  if (usesCluster(invocation)) await validate(invocation, name, prepared.manifest);
   const crds = flags.on('include-crds')
     ? prepared.crds.map(({ name: path, data }) => ({ path, manifest: new TextDecoder().decode(data) }))
     : [];
@@ -111,28 +116,34 @@ async function run(invocation: Invocation): Promise<void> {
 
 /** The flags of `helm install` that `helm template` accepts but that have no effect, so that one command line works for both. */
 const INSTALL_ONLY = new Set(
-  'atomic create-namespace description force hide-notes labels render-subchart-notes replace skip-crds timeout wait wait-for-jobs'.split(
-    ' ',
-  ),
+  `atomic create-namespace description force force-conflicts force-replace labels replace rollback-on-failure server-side skip-crds timeout
+    wait wait-for-jobs`.split(/\s+/),
 );
+const NOTES_FLAGS = new Set(['hide-notes', 'render-subchart-notes']);
 
-const installFlags: readonly FlagSpec[] = [...DEPLOY_FLAGS, ...NAME_FLAGS, defineFlag('replace', 'bool', 'reuse the name of a release')]
-  .filter(({ name }) => name !== 'output' && name !== 'hide-secret')
-  .map((flag) => (INSTALL_ONLY.has(flag.name) ? { ...flag, hidden: true, ineffective: "helm template doesn't install anything" } : flag));
+function asTemplateFlag(flag: FlagSpec): FlagSpec {
+  if (NOTES_FLAGS.has(flag.name)) return { ...flag, deprecated: "this flag has no effect for 'helm template' and will be removed in Helm 5" };
+  return INSTALL_ONLY.has(flag.name) ? { ...flag, hidden: true, ineffective: "helm template doesn't install anything" } : flag;
+}
+
+const installFlags: readonly FlagSpec[] = [...DEPLOY_FLAGS, ...NAME_FLAGS, ...INSTALL_FLAGS]
+  .filter(({ name }) => !['output', 'hide-secret', 'dry-run'].includes(name))
+  .map(asTemplateFlag);
 
 export const template: HelmCommand = {
   name: 'template',
   short: "render a chart's templates and print the result",
   long: `Renders a chart's templates and prints the objects, without installing them.
 
-It doesn't connect to the cluster, so lookup finds nothing and .Capabilities
-holds Helm's defaults. If a template renders invalid YAML, --debug prints it.`,
+Without --dry-run=server, it doesn't connect to the cluster, so lookup finds nothing
+and .Capabilities holds Helm's defaults. If a template renders invalid YAML, --debug prints it.`,
   usage: '[NAME] [CHART]',
   argCount: [1, Infinity],
   completes: ['charts'],
   flags: [
     ...installFlags,
     KUBE_VERSION_FLAG,
+    dryRunFlag('client, or server to read the cluster and check the objects against it', 'client'),
     defineFlag('api-versions', 'list', 'API versions to add to .Capabilities.APIVersions', { short: 'a' }),
     defineFlag('include-crds', 'bool', 'also print the files in crds/'),
     defineFlag('is-upgrade', 'bool', 'render the templates as an upgrade would'),
@@ -140,7 +151,7 @@ holds Helm's defaults. If a template renders invalid YAML, --debug prints it.`,
     defineFlag('release-name', 'bool', "with --output-dir, use a subdirectory with the release's name"),
     defineFlag('show-only', 'array', 'print only what this template renders, such as templates/service.yaml', { short: 's' }),
     defineFlag('skip-tests', 'bool', "leave out the chart's tests"),
-    defineFlag('validate', 'bool', 'check the objects against the cluster, as an installation would'),
+    defineFlag('validate', 'bool', 'the earlier name of --dry-run=server', { deprecated: "use '--dry-run=server' instead" }),
   ],
   run,
 };

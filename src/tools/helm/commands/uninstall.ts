@@ -1,8 +1,9 @@
 /** `helm uninstall` deletes releases. */
 import { defineFlag, HelmError, type HelmCommand, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
+import { waitFlag } from '../release/modes.ts';
 import { applyOptions, DESCRIPTION_FLAG, NO_HOOKS_FLAG, TIMEOUT_FLAG } from '../release/options.ts';
-import { namedRevision } from '../release/storage.ts';
+import { namedRevision, readHistory } from '../release/storage.ts';
 import { uninstallRelease } from '../release/uninstall.ts';
 
 const PROPAGATION_POLICIES = ['Background', 'Foreground', 'Orphan'];
@@ -20,9 +21,10 @@ async function run(invocation: Invocation): Promise<void> {
     description: flags.text('description'),
   };
   for (const name of args) {
-    if (flags.on('dry-run')) await namedRevision(invocation, 'releaseContent', name);
-    else {
-      await checkReachable(session);
+    await checkReachable(session);
+    if (flags.on('dry-run')) {
+      if (!options.ignoresMissing || (await readHistory(session, name)).length > 0) await namedRevision(invocation, 'releaseContent', name);
+    } else {
       const kept = (await uninstallRelease(session, name, options)).map(({ object }) => `[${object.kind}] ${object.metadata.name}\n`);
       if (kept.length > 0) await invocation.out(`These resources were kept due to the resource policy:\n${kept.join('')}\n`);
     }
@@ -47,7 +49,7 @@ definitions from crds/, and objects annotated with helm.sh/resource-policy: keep
     defineFlag('dry-run', 'bool', 'only check that the release exists'),
     defineFlag('ignore-not-found', 'bool', "succeed if the release doesn't exist"),
     defineFlag('keep-history', 'bool', 'keep the revisions, so that you can roll back to one'),
-    defineFlag('wait', 'string', 'wait until the objects are gone, for at most --timeout', { bare: 'true' }),
+    waitFlag('the objects are gone'),
   ],
   run,
 };

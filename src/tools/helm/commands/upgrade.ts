@@ -5,8 +5,9 @@ import { withContext } from '../errors.ts';
 import { outputFormat } from '../output.ts';
 import { loadRequest } from '../release/deploy.ts';
 import { installRelease } from '../release/install.ts';
+import { applyMethodFor, checkDryRun } from '../release/modes.ts';
 import { checkReleaseName } from '../release/name.ts';
-import { DEPLOY_FLAGS, dryRunMode, parseLabels, REVISE_FLAGS } from '../release/options.ts';
+import { DEPLOY_FLAGS, parseLabels, REVISE_FLAGS } from '../release/options.ts';
 import { printResult } from '../release/print.ts';
 import { readHistory } from '../release/storage.ts';
 import { upgradeRelease } from '../release/upgrade.ts';
@@ -16,14 +17,15 @@ async function run(invocation: Invocation): Promise<void> {
   const [name = '', reference = ''] = invocation.args;
   const isTable = outputFormat(invocation) === 'table';
   parseLabels(invocation);
-  dryRunMode(invocation);
+  await checkDryRun(invocation);
   if (flags.on('install')) {
     await checkReachable(session);
     checkReleaseName(name);
     const last = (await readHistory(session, name)).at(-1);
     if (!last || last.info.status === 'uninstalled') {
       if (isTable) await invocation.out(`Release "${name}" does not exist. Installing it now.\n`);
-      return printResult(invocation, await installRelease(invocation, await loadRequest(invocation, name, reference), last !== undefined));
+      const options = { replaces: last !== undefined, isServerSide: applyMethodFor(flags.text('server-side'), 'ssa') === 'ssa' };
+      return printResult(invocation, await installRelease(invocation, await loadRequest(invocation, name, reference), options));
     }
   }
   const request = await loadRequest(invocation, name, reference);
@@ -40,7 +42,10 @@ export const upgrade: HelmCommand = {
 If you pass no values, the release keeps the ones that it has. If you pass any,
 they replace all the earlier ones, unless you add --reuse-values:
 
-    $ helm upgrade web ./shop --reuse-values --set replicaCount=3`,
+    $ helm upgrade web ./shop --reuse-values --set replicaCount=3
+
+With server-side apply, the upgrade fails if another program, such as kubectl scale,
+has changed a field that the chart sets. To overwrite it, add --force-conflicts.`,
   usage: '[RELEASE] [CHART]',
   argCount: [2, 2],
   completes: ['releases', 'charts', 'none'],

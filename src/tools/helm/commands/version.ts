@@ -17,9 +17,7 @@ export const version: HelmCommand = {
   argCount: [0, 0],
   flags: [
     defineFlag('short', 'bool', 'print only the version number'),
-    defineFlag('template', 'string', 'a Go template for the output, with .Version, .GitCommit, .GitTreeState and .GoVersion'),
-    // Accept --client for old scripts. It comes from Helm 2, which also had a server component.
-    defineFlag('client', 'bool', "print the client's version", { short: 'c', hidden: true }),
+    defineFlag('template', 'string', 'a Go template for the output, with .Version, .GitCommit, .GitTreeState, .GoVersion and .KubeClientVersion'),
   ],
   run({ flags, out }) {
     if (flags.text('template')) return out(fillTemplate(flags.text('template')));

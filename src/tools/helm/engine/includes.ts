@@ -23,6 +23,9 @@ const CHARACTERS_PER_STEP = 2;
 /** The template name that Helm gives to the string passed to `tpl`. */
 const TPL_NAME = 'gotpl';
 
+/** `include` was given a name that no file defines. */
+export class MissingTemplateError extends Error {}
+
 type Definitions = ReadonlyMap<string, Definition>;
 
 /** Finds the templates of a chart and its subcharts by name, and runs them. */
@@ -75,7 +78,9 @@ export class TemplateRunner {
   }
 
   #include(name: string, data: unknown): string {
-    return this.#execute(this.#find(name) ?? fail(`template: no template ${quoteGo(name)} associated with template "${TPL_NAME}"`), data);
+    const definition = this.#find(name);
+    if (!definition) throw new MissingTemplateError(`template: no template ${quoteGo(name)} associated with template "${TPL_NAME}"`);
+    return this.#execute(definition, data);
   }
 
   #parse(text: string): Template {

@@ -3,9 +3,10 @@ import { quoteGo } from '#stdlib';
 import { fail, goFunction, isMap, isTrue, newMap, typed, type GoFunctions, type GoMap } from '#stdlib/template';
 import type { ChartMetadata, Dependency, Maintainer } from '../chart/chart.ts';
 import { HELM_VERSION } from '../version.ts';
-import { fromData, nilList, stringList, stringMap } from './data.ts';
+import { fromData, stringMap } from './data.ts';
 import { toYaml } from './functions/formats.ts';
 import { ofString } from './functions/strings.ts';
+import { withoutSuffix } from './semver.ts';
 
 /** A struct field: its name in Go, its name in JSON, and its value. JSON omits an empty value unless `isKept` is true. */
 type Field = readonly [name: string, json: string, value: unknown, isKept?: boolean];
@@ -17,65 +18,60 @@ function struct(name: string, fields: readonly Field[], more: { text?: string; m
   return typed(newMap(fields.map(([key, , value]) => [key, value])), { name, kind, json, ...more });
 }
 
-const strings = (items: readonly string[] | undefined): unknown => (items ? stringList(items) : nilList('[]string'));
-const structs = (name: string, items: GoMap[] | undefined): unknown => (items ? typed(items, { name }) : nilList(name));
+const mapOf = (fields: Readonly<Record<string, unknown>>): GoMap => newMap(Object.entries(fields));
 
-const maintainerValue = ({ name = '', email = '', url = '' }: Maintainer): GoMap =>
-  struct('*chart.Maintainer', [
-    ['Name', 'name', name],
-    ['Email', 'email', email],
-    ['URL', 'url', url],
-  ]);
+const maintainerValue = ({ name = '', email = '', url = '' }: Maintainer): GoMap => mapOf({ Name: name, Email: email, URL: url });
 
 const dependencyValue = (dependency: Dependency): GoMap =>
-  struct('*chart.Dependency', [
-    ['Name', 'name', dependency.name, true],
-    ['Version', 'version', dependency.version ?? ''],
-    ['Repository', 'repository', dependency.repository, true],
-    ['Condition', 'condition', dependency.condition ?? ''],
-    ['Tags', 'tags', strings(dependency.tags)],
-    ['Enabled', 'enabled', dependency.enabled ?? false],
-    ['ImportValues', 'import-values', fromData(dependency['import-values'], 'values') ?? nilList()],
-    ['Alias', 'alias', dependency.alias ?? ''],
-  ]);
+  mapOf({
+    Name: dependency.name,
+    Version: dependency.version ?? '',
+    Repository: dependency.repository,
+    Condition: dependency.condition ?? '',
+    Tags: [...(dependency.tags ?? [])],
+    Enabled: dependency.enabled ?? false,
+    ImportValues: fromData(dependency['import-values'] ?? [], 'values'),
+    Alias: dependency.alias ?? '',
+  });
 
+/** `.Chart` is a map whose keys are the field names of Helm's Go type. */
 export const chartValue = (metadata: ChartMetadata, isRoot: boolean): GoMap =>
-  struct('struct { chart.Metadata; IsRoot bool }', [
-    ['Name', 'name', metadata.name],
-    ['Home', 'home', metadata.home ?? ''],
-    ['Sources', 'sources', strings(metadata.sources)],
-    ['Version', 'version', metadata.version],
-    ['Description', 'description', metadata.description ?? ''],
-    ['Keywords', 'keywords', strings(metadata.keywords)],
-    ['Maintainers', 'maintainers', structs('[]*chart.Maintainer', metadata.maintainers?.map(maintainerValue))],
-    ['Icon', 'icon', metadata.icon ?? ''],
-    ['APIVersion', 'apiVersion', metadata.apiVersion],
-    ['Condition', 'condition', metadata.condition ?? ''],
-    ['Tags', 'tags', metadata.tags ?? ''],
-    ['AppVersion', 'appVersion', metadata.appVersion ?? ''],
-    ['Deprecated', 'deprecated', metadata.deprecated ?? false],
-    ['Annotations', 'annotations', stringMap(metadata.annotations && Object.entries(metadata.annotations))],
-    ['KubeVersion', 'kubeVersion', metadata.kubeVersion ?? ''],
-    ['Dependencies', 'dependencies', structs('[]*chart.Dependency', metadata.dependencies?.map(dependencyValue))],
-    ['Type', 'type', metadata.type ?? ''],
-    ['IsRoot', 'IsRoot', isRoot, true],
-  ]);
+  mapOf({
+    Name: metadata.name,
+    Home: metadata.home ?? '',
+    Sources: [...(metadata.sources ?? [])],
+    Version: metadata.version,
+    Description: metadata.description ?? '',
+    Keywords: [...(metadata.keywords ?? [])],
+    Maintainers: (metadata.maintainers ?? []).map(maintainerValue),
+    Icon: metadata.icon ?? '',
+    APIVersion: metadata.apiVersion,
+    Condition: metadata.condition ?? '',
+    Tags: metadata.tags ?? '',
+    AppVersion: metadata.appVersion ?? '',
+    Deprecated: metadata.deprecated ?? false,
+    Annotations: stringMap(metadata.annotations && Object.entries(metadata.annotations)),
+    KubeVersion: metadata.kubeVersion ?? '',
+    Dependencies: (metadata.dependencies ?? []).map(dependencyValue),
+    Type: metadata.type ?? '',
+    IsRoot: isRoot,
+  });
 
 export function capabilitiesValue(kubeVersion: string, apiVersions: readonly string[]): GoMap {
   const version = kubeVersion.replace(/^v?/, 'v');
   const [major = '', minor = ''] = version.match(/\d+/g) ?? [];
-  const getVersion = goFunction([], () => version);
+  const text = withoutSuffix(version);
   const kube = struct(
-    'chartutil.KubeVersion',
+    'common.KubeVersion',
     [
       ['Version', 'Version', version],
       ['Major', 'Major', major],
       ['Minor', 'Minor', minor],
     ],
-    { text: version, methods: { GitVersion: getVersion, String: getVersion } },
+    { text, methods: { GitVersion: goFunction([], () => version), String: goFunction([], () => text) } },
   );
   const served = typed([...apiVersions], {
-    name: 'chartutil.VersionSet',
+    name: 'common.VersionSet',
     methods: { Has: ofString((name) => apiVersions.includes(name)) },
   });
   const helm = struct('version.BuildInfo', [
@@ -83,8 +79,9 @@ export function capabilitiesValue(kubeVersion: string, apiVersions: readonly str
     ['GitCommit', 'git_commit', HELM_VERSION.GitCommit],
     ['GitTreeState', 'git_tree_state', HELM_VERSION.GitTreeState],
     ['GoVersion', 'go_version', HELM_VERSION.GoVersion],
+    ['KubeClientVersion', 'kube_client_version', HELM_VERSION.KubeClientVersion],
   ]);
-  return struct('*chartutil.Capabilities', [
+  return struct('*common.Capabilities', [
     ['KubeVersion', 'KubeVersion', kube],
     ['APIVersions', 'APIVersions', served, true],
     ['HelmVersion', 'HelmVersion', helm],
@@ -92,7 +89,7 @@ export function capabilitiesValue(kubeVersion: string, apiVersions: readonly str
 }
 
 /**
- * Adds the methods of Helm's `chartutil.Values` type to a map. Its Go type name stays that of a plain map, because `.Values.AsMap` and a
+ * Adds the methods of Helm's `common.Values` type to a map. Its Go type name stays that of a plain map, because `.Values.AsMap` and a
  * parent chart's `.Values.subchart` return this same object, and functions such as `dig` accept only plain maps.
  */
 export function withValuesMethods(values: GoMap): GoMap {

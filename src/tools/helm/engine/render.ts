@@ -18,6 +18,7 @@ import {
 import type { Chart, Values } from '../chart/chart.ts';
 import { cleanPath } from '../clean-path.ts';
 import { HelmError } from '../command.ts';
+import { logLine } from '../log.ts';
 import { fromData } from './data.ts';
 import { filesValue } from './files.ts';
 import { certificateFunctions } from './functions/certificates.ts';
@@ -39,6 +40,7 @@ import { VERSION_FUNCTIONS } from './functions/versions.ts';
 import { TemplateRunner } from './includes.ts';
 import { capabilitiesValue, chartValue, withValuesMethods } from './objects.ts';
 import { Passes, type Lookup } from './passes.ts';
+import { traceOf } from './trace.ts';
 
 export interface RenderInput {
   readonly process: Pick<Process, 'clock' | 'crypto' | 'random' | 'load' | 'stderr'>;
@@ -89,9 +91,9 @@ function withTextStepCost(functions: GoFunctions): GoFunctions {
 }
 
 function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes: Passes, log: string[], nowMs: number): GoFunctions {
-  const refuse = (label: string, message: string): string => {
+  const refuse = (level: 'INFO' | 'WARN', label: string, message: string): string => {
     if (!isLint) fail(MESSAGE_START + message + MESSAGE_END);
-    log.push(`[INFO] ${label}: ${message}\n`);
+    log.push(logLine(level, label, { message }));
     return '';
   };
   return {
@@ -111,9 +113,9 @@ function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes
     ...passes.replaying({ ...certificateFunctions(process.crypto, nowMs), ...passwordFunctions(process) }, 'slow'),
     lookup: passes.lookup,
     required: goFunction(['string', 'any'], (message, value) =>
-      isNil(value) || value === '' ? refuse('Missing required value', message) : value,
+      isNil(value) || value === '' ? refuse('WARN', value === '' ? 'missing required values' : 'missing required value', message) : value,
     ),
-    fail: goFunction(['string'], (message) => refuse('Fail', message)),
+    fail: goFunction(['string'], (message) => refuse('INFO', 'funcMap fail', message)),
   };
 }
 
@@ -176,7 +178,7 @@ function renderPass(runner: TemplateRunner, sources: readonly Source[], template
     if (!(error instanceof TemplateError)) throw error;
     const { message } = error;
     const [start, end] = [message.indexOf(MESSAGE_START), message.lastIndexOf(MESSAGE_END)];
-    if (start < 0 || end < start) return new HelmError(message);
+    if (start < 0 || end < start) return new HelmError(traceOf(error) ?? message);
     return new HelmError(`execution error at (${message.split(': ')[1]!}): ${message.slice(start + MESSAGE_START.length, end)}`);
   }
 }

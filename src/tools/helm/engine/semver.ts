@@ -114,3 +114,6 @@ export function satisfies(version: Version | string, constraint: string): boolea
     return comparisons.every((one) => holds(actual, one));
   });
 }
+
+/** Drops a suffix such as `-gke.100` from a Kubernetes version, which would otherwise count as a prerelease. */
+export const withoutSuffix = (kubeVersion: string): string => /^v?[\d.]*\d/.exec(kubeVersion)?.[0] ?? kubeVersion;

@@ -8,7 +8,7 @@ import { withContext } from '../errors.ts';
 /** Requests the server's version, which is how Helm finds out whether the cluster is reachable. */
 export async function checkReachable(session: Session): Promise<string> {
   const request = { method: 'GET', path: '/version' };
-  const { gitVersion } = await withContext('Kubernetes cluster unreachable', () => session.json<{ gitVersion: string }>(request));
+  const { gitVersion } = await withContext('kubernetes cluster unreachable', () => session.json<{ gitVersion: string }>(request));
   return gitVersion;
 }
 

@@ -61,6 +61,8 @@ export async function findAdoptable(
   const existing: Resource[] = [];
   for (const resource of resources) {
     const { kind, metadata } = resource.object;
+    if (metadata.generateName && metadata.name) throw new HelmError('metadata.name and metadata.generateName cannot both be set');
+    if (metadata.generateName) continue;
     const what = `${kind} ${quoteGo(metadata.name)} in namespace ${quoteGo(metadata.namespace ?? '')}`;
     const live = await withContext(`could not get information about the resource ${what}`, () => getLive(session, resource));
     if (!live) continue;

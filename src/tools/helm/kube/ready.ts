@@ -1,4 +1,4 @@
-/** The readiness checks for `--wait` (pkg/kube/ready.go). A kind without a check is ready as soon as it exists. */
+/** The readiness checks for `--wait=legacy` (pkg/kube/ready.go). A kind without a check is ready as soon as it exists. */
 import type { DaemonSet, Deployment, Job, PersistentVolumeClaim, Pod, ReplicaSet, ReplicationController, Service, StatefulSet } from '#api';
 import { formatLabelSelector, scaledValue, semanticEqual, type IntOrString, type KubeObject, type LabelSelector } from '#apimachinery';
 import type { Session } from '#kubectl';
@@ -18,7 +18,8 @@ type Workload = Deployment | ReplicaSet | ReplicationController | DaemonSet | St
 
 const isObserved = ({ metadata, status }: Workload): boolean => status?.observedGeneration === metadata.generation;
 
-async function listSelected<T>(session: Session, collection: 'pods' | 'replicasets', owner: Workload, selector: unknown): Promise<T[]> {
+/** Lists the pods or ReplicaSets that match a workload's selector. */
+export async function listSelected<T>(session: Session, collection: 'pods' | 'replicasets', owner: Workload, selector: unknown): Promise<T[]> {
   const path = `${collection === 'pods' ? '/api/v1' : '/apis/apps/v1'}/namespaces/${owner.metadata.namespace}/${collection}`;
   const query = { labelSelector: formatLabelSelector(selector as LabelSelector) };
   return (await session.json<{ items: T[] }>({ method: 'GET', path, query })).items;

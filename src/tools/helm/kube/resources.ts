@@ -15,6 +15,9 @@ export interface Resource {
 /** The annotation whose value `keep` tells Helm not to delete an object. */
 export const RESOURCE_POLICY = 'helm.sh/resource-policy';
 
+/** The error of Go's client for a request that needs an object's name. */
+export const NO_NAME = 'resource name may not be empty';
+
 function jsonType(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value === 'bigint' ? 'number' : typeof value;
@@ -96,6 +99,7 @@ export const objectPath = ({ api, object: { metadata } }: Resource): string => p
 
 /** Returns the object as the cluster has it now, or undefined if it doesn't exist. */
 export async function getLive(session: Session, resource: Resource): Promise<KubeObject | undefined> {
+  if (!resource.object.metadata.name) throw new HelmError(NO_NAME);
   try {
     return await session.json<KubeObject>({ method: 'GET', path: objectPath(resource) });
   } catch (error) {

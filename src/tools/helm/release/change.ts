@@ -5,6 +5,7 @@ import { messageOf, withContext, wrapError } from '../errors.ts';
 import { createResources, updateResources } from '../kube/changes.ts';
 import { findAdoptable, withOwner } from '../kube/ownership.ts';
 import { buildResources, resourceKey, type Resource } from '../kube/resources.ts';
+import { logLine } from '../log.ts';
 import { CanceledError, catchInterrupt } from './deploy.ts';
 import { applyOptions, type ApplyOptions } from './options.ts';
 import type { Release } from './record.ts';
@@ -15,12 +16,12 @@ import { uninstallRelease } from './uninstall.ts';
 
 export type Change = Rollout & { readonly operation: 'install' | 'upgrade' };
 
-/** Takes a failed change back, for --atomic. `original` introduces that failure, in case this fails too. */
+/** Takes a failed change back, for --rollback-on-failure. `original` introduces that failure, in case this fails too. */
 type Undo = (session: Session, name: string, options: ApplyOptions, original: string) => Promise<unknown>;
 
 const undoInstall: Undo = (session, name, options, original) =>
   withContext(`an error occurred while uninstalling the release. ${original}`, () =>
-    uninstallRelease(session, name, { ...options, waits: false }),
+    uninstallRelease(session, name, options),
   );
 
 const undoUpgrade: Undo = async (session, name, options, original) => {
@@ -49,31 +50,36 @@ export async function planChange(invocation: Invocation, release: Release, curre
   const owned = current ? await build(current, 'current release manifest') : [];
   const ownedKeys = new Set(owned.map(resourceKey));
   const added = targets.filter((target) => !ownedKeys.has(resourceKey(target)));
-  const adopted = await withContext(`Unable to continue with ${OPERATIONS[operation].noun}`, () =>
+  const adopted = await withContext(`unable to continue with ${OPERATIONS[operation].noun}`, () =>
     findAdoptable(session, added, release, takesOwnership),
   );
   const existing = [...owned, ...adopted];
-  const { isForced } = options;
+  const isServerSide = release.apply_method === 'ssa';
+  const update = { ...options, isServerSide, adoptsClientSideFields: current?.apply_method !== 'ssa' };
   const write: Change['write'] = (session, created) => {
-    if (current) return updateResources(session, existing, targets, { isForced, created });
-    if (existing.length === 0) return createResources(session, targets);
-    return updateResources(session, existing, targets, { isForced, isThreeWay: takesOwnership });
+    if (current) return updateResources(session, existing, targets, { ...update, created });
+    if (existing.length === 0) return createResources(session, targets, { isServerSide });
+    return updateResources(session, existing, targets, { ...update, isThreeWay: takesOwnership });
   };
   return { operation, release, options, targets, write };
 }
 
-/** Stores the pending revision and rolls it out. If that fails, it marks the revision, applies --cleanup-on-fail and --atomic, and throws. */
+/**
+ * Stores the pending revision and rolls it out. If that fails, it marks the revision, applies --cleanup-on-fail and --rollback-on-failure,
+ * and throws.
+ */
 export async function applyChange(invocation: Invocation, change: Change): Promise<void> {
-  const { session, flags } = invocation;
+  const { session } = invocation;
   const { operation, release, options } = change;
   const untilInterrupted = catchInterrupt(invocation);
   await createRevision(session, release);
   const failure = await rollOut(untilInterrupted, change);
   if (!failure) return;
   const { subject, undo, undone } = OPERATIONS[operation];
+  if (operation === 'upgrade') await session.err(logLine('WARN', 'upgrade failed', { name: release.name, error: messageOf(failure.error) }));
   await recordStatus(session, release, 'failed', `${subject} "${release.name}" failed: ${messageOf(failure.error)}`);
   if (operation === 'upgrade' && options.cleansUp && !(failure.error instanceof CanceledError)) await cleanUp(session, operation, failure);
-  if (!flags.on('atomic')) throw failure.error;
+  if (!options.rollsBackOnFailure) throw failure.error;
   await undo(session, release.name, options, originalError(operation, failure));
-  throw wrapError(`release ${release.name} failed, and has been ${undone} due to atomic being set`, failure.error);
+  throw wrapError(`release ${release.name} failed, and has been ${undone} due to rollback-on-failure being set`, failure.error);
 }

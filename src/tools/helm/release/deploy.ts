@@ -1,15 +1,17 @@
 /** The steps that installing and upgrading share: loading the chart, rendering a revision, and reacting to Ctrl-C. */
 import type { Session } from '#kubectl';
 import type { Chart, Values } from '../chart/chart.ts';
+import { assumedCapabilities } from '../chart/capabilities.ts';
 import { formatManifest, type Manifest } from '../chart/manifests.ts';
 import { prepareRelease } from '../chart/prepare.ts';
 import { HelmError, type Invocation } from '../command.ts';
 import { abortable, AbortError } from '../kube/abort.ts';
 import { clusterCapabilities, clusterLookup } from '../kube/capabilities.ts';
+import { logLine } from '../log.ts';
 import { missingDependencies } from '../repo/dependencies.ts';
 import { locateChart } from '../repo/locate.ts';
 import { userValues } from '../values/flags.ts';
-import { dryRunMode } from './options.ts';
+import { dryRunMode } from './modes.ts';
 import { storedChart, type Release } from './record.ts';
 import { storedTime } from './time.ts';
 
@@ -23,13 +25,14 @@ export interface Request {
 export async function loadRequest(invocation: Invocation, name: string, reference: string): Promise<Request> {
   const chart = await locateChart(invocation, reference);
   const config = await userValues(invocation.process, invocation.flags);
-  if (chart.metadata.deprecated) await invocation.err('WARNING: This chart is deprecated\n');
+  if (chart.metadata.deprecated) await invocation.err(logLine('WARN', 'this chart is deprecated'));
   const missing = missingDependencies(chart);
   if (missing.length > 0) {
-    const advice = 'You may need to run `helm dependency build` to fetch missing dependencies';
+    const advice = "You may need to run 'helm dependency build' to fetch missing dependencies";
     const cause = `found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`;
-    throw new HelmError(`An error occurred while checking for chart dependencies. ${advice}: ${cause}`);
+    throw new HelmError(`an error occurred while checking for chart dependencies. ${advice}: ${cause}`);
   }
+  if (chart.metadata.apiVersion === 'v3') throw new HelmError('invalid chart apiVersion');
   return { name, chart, config };
 }
 
@@ -40,24 +43,25 @@ const hideSecret = (one: Manifest): Manifest =>
 export async function renderRevision(
   invocation: Invocation,
   { name, chart, config }: Request,
-  { version, labels, current }: Pick<Release, 'version' | 'labels'> & { readonly current?: Release },
+  { version, labels, apply_method, current }: Required<Pick<Release, 'version' | 'labels' | 'apply_method'>> & { readonly current?: Release },
 ): Promise<Release> {
-  const { process, flags, namespace, session } = invocation;
+  const { process, flags, namespace } = invocation;
+  const isClientOnly = dryRunMode(invocation) === 'client';
   const prepared = await prepareRelease(chart, config, {
     process,
     release: { name, namespace, revision: version, isInstall: !current, isUpgrade: current !== undefined },
-    capabilities: await clusterCapabilities(invocation),
-    ...(dryRunMode(invocation) !== 'client' && { lookup: clusterLookup(invocation) }),
+    // An upgrade needs the cluster for the release's history anyway.
+    capabilities: isClientOnly && !current ? assumedCapabilities(flags) : await clusterCapabilities(invocation),
+    ...(!isClientOnly && { lookup: clusterLookup(invocation) }),
     skipSchema: flags.on('skip-schema-validation'),
     subNotes: flags.on('render-subchart-notes'),
   });
-  const now = storedTime(session.nowMs());
+  const now = storedTime(process.clock.wallMs());
   return {
     name,
     info: {
       first_deployed: current?.info.first_deployed ?? now,
       last_deployed: now,
-      deleted: '',
       description: current ? 'Preparing upgrade' : 'Initial install underway',
       status: current ? 'pending-upgrade' : 'pending-install',
       notes: prepared.notes,
@@ -68,6 +72,7 @@ export async function renderRevision(
     hooks: prepared.hooks,
     version,
     namespace,
+    apply_method,
     labels,
   };
 }

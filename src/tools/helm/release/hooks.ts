@@ -7,7 +7,8 @@ import { AbortError } from '../kube/abort.ts';
 import { createResources, deleteResources } from '../kube/changes.ts';
 import { messageOf, withContext } from '../errors.ts';
 import { buildResources, type Resource } from '../kube/resources.ts';
-import { waitForHook, waitUntilDeleted } from '../kube/wait.ts';
+import { WAITERS, type WaitStrategy } from '../kube/wait.ts';
+import { logLine } from '../log.ts';
 import type { Release } from './record.ts';
 import { recordRevision } from './storage.ts';
 import { storedTime } from './time.ts';
@@ -15,6 +16,9 @@ import { storedTime } from './time.ts';
 export interface HookOptions {
   readonly skipsHooks: boolean;
   readonly timeoutMs: number;
+  readonly waitStrategy: WaitStrategy;
+  /** Runs after the last hook, while the hooks' objects still exist. It must not reject. */
+  readonly beforeCleanup?: () => Promise<void>;
   /** If set, only the hooks that pass this test run. */
   readonly isSelected?: (hook: Hook) => boolean;
 }
@@ -31,6 +35,11 @@ export async function readLogs(session: Session, namespace: string, pod: string,
   return (await session.send({ method: 'GET', path, query: { container }, accept: 'application/json, */*' })).text();
 }
 
+/** Helm passes a hook's output through its logger. */
+async function printLogs(session: Session, logs: string): Promise<void> {
+  if (logs) await session.err(logLine('INFO', logs.replace(/\n$/, '')));
+}
+
 type Policy = 'before-hook-creation' | 'hook-succeeded' | 'hook-failed';
 
 /** One hook's objects, from their creation to their deletion. It keeps the hook's entry in the release up to date. */
@@ -41,7 +50,7 @@ class HookRun {
     private readonly session: Session,
     private readonly release: Release,
     private hook: Hook,
-    private readonly timeoutMs: number,
+    private readonly options: HookOptions,
   ) {}
 
   async start(event: HookEvent): Promise<void> {
@@ -51,13 +60,16 @@ class HookRun {
     const resources = await this.build(event);
     this.record({ last_run: { started_at: storedTime(session.nowMs()), completed_at: '', phase: 'Running' } });
     await recordRevision(session, this.release);
-    this.created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () => createResources(session, resources)).catch(
+    // As in Helm, the hooks of an uninstallation always use server-side apply.
+    const isServerSide = this.release.apply_method === 'ssa' || event === 'pre-delete' || event === 'post-delete';
+    this.created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () => createResources(session, resources, { isServerSide })).catch(
       (error: unknown) => this.fail(error),
     );
   }
 
   finished(): Promise<void> {
-    return waitForHook(this.session, this.created, this.timeoutMs).then(
+    const { waitStrategy, timeoutMs } = this.options;
+    return WAITERS[waitStrategy].untilHookEnds(this.session, this.created, timeoutMs).then(
       () => this.end('Succeeded'),
       (error: unknown) => this.fail(error),
     );
@@ -71,7 +83,7 @@ class HookRun {
     const query = kind === 'Job' ? { labelSelector: `job-name=${name}` } : { fieldSelector: `metadata.name=${name}` };
     const { items } = await session.json<{ items: Pod[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/pods`, query });
     for (const { metadata, spec } of items)
-      for (const container of spec!.containers) await session.err(await readLogs(session, namespace, metadata.name, container.name));
+      for (const container of spec!.containers) await printLogs(session, await readLogs(session, namespace, metadata.name, container.name));
   }
 
   async deleteOn(policy: Policy): Promise<void> {
@@ -80,7 +92,7 @@ class HookRun {
     const resources = await this.build('deleting');
     const messages = await deleteResources(this.session, resources);
     if (messages.length > 0) throw new HelmError(messages.join('; '));
-    await waitUntilDeleted(this.session, resources, this.timeoutMs);
+    await WAITERS[this.options.waitStrategy].untilDeleted(this.session, resources, this.options.timeoutMs);
   }
 
   private build(purpose: HookEvent | 'deleting'): Promise<Resource[]> {
@@ -129,19 +141,19 @@ async function doChores(session: Session, chores: readonly Chore[]): Promise<voi
       await work();
     } catch (error) {
       if (!warning || error instanceof AbortError) throw error;
-      await session.err(`${warning}: ${messageOf(error)}\n`);
+      await session.err(logLine('INFO', `${warning}: ${messageOf(error)}`));
     }
   }
 }
 
 /** Runs an event's hooks one at a time until one fails. `release.hooks` has their results afterward, even if it rejects. */
 export async function runHooks(session: Session, release: Release, event: HookEvent, options: HookOptions): Promise<void> {
-  const { skipsHooks, timeoutMs, isSelected = () => true } = options;
+  const { skipsHooks, isSelected = () => true } = options;
   const hooks = skipsHooks ? [] : hooksFor(release, event).filter(isSelected);
   const succeeded: HookRun[] = [];
   let failure: { run: HookRun; error: unknown } | undefined;
   for (const hook of hooks) {
-    const run = new HookRun(session, release, hook, timeoutMs);
+    const run = new HookRun(session, release, hook, options);
     await run.start(event);
     failure = await run.finished().then(
       () => undefined,
@@ -150,6 +162,7 @@ export async function runHooks(session: Session, release: Release, event: HookEv
     if (failure) break;
     succeeded.push(run);
   }
+  await options.beforeCleanup?.();
   await doChores(session, choresAfter(succeeded, failure?.run));
   if (failure) throw failure.error;
 }

@@ -1,4 +1,4 @@
-/** Prints a revision's status, as `helm status`, `helm install` and `helm upgrade` do (cmd/helm/status.go). */
+/** Prints a revision's status, as `helm status`, `helm install` and `helm upgrade` do (pkg/cmd/status.go). */
 import { writeYaml } from '#stdlib/yaml';
 import type { Values } from '../chart/chart.ts';
 import { formatManifest } from '../chart/manifests.ts';
@@ -10,7 +10,6 @@ import { ansicTime } from './time.ts';
 /** The optional parts of the status. */
 export interface StatusOptions {
   readonly showsChart?: boolean;
-  readonly showsDescription?: boolean;
   /** Adds the values, the hooks and the manifest. */
   readonly showsSources?: boolean;
   readonly hidesNotes?: boolean;
@@ -44,7 +43,7 @@ export function statusText(release: Release, options: StatusOptions): string {
   lines.push(`STATUS: ${info.status}`, `REVISION: ${version}`);
   if (options.showsChart)
     lines.push(`CHART: ${metadata.name}`, `VERSION: ${metadata.version}`, `APP_VERSION: ${metadata.appVersion ?? ''}`);
-  if (options.showsDescription) lines.push(`DESCRIPTION: ${info.description}`);
+  lines.push(`DESCRIPTION: ${info.description}`);
   if (options.resources) lines.push('RESOURCES:', options.resources);
   lines.push(...testLines(release));
   if (options.showsSources) {

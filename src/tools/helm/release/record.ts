@@ -8,13 +8,17 @@ import { coalesceValues } from '../values/coalesce.ts';
 export type ReleaseStatus =
   'deployed' | 'superseded' | 'failed' | 'uninstalling' | 'uninstalled' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
 
-/** The chart inside a record. It has no subcharts, and its files are base64. */
+/** Server-side or client-side apply. */
+export type ApplyMethod = 'ssa' | 'csa';
+
+/** The chart inside a record. It has no subcharts, and its files are base64. Unlike Helm, the lab doesn't store the files' times. */
 export interface StoredChart {
   readonly metadata: ChartMetadata;
   readonly lock: ChartLock | null;
   readonly templates: readonly { readonly name: string; readonly data: string }[] | null;
   readonly values: Values | null;
   readonly schema: string | null;
+  readonly schemamodtime?: string;
   readonly files: StoredChart['templates'];
 }
 
@@ -24,11 +28,12 @@ export interface Release {
   info: {
     readonly first_deployed: string;
     readonly last_deployed: string;
-    readonly deleted: string;
+    /** Helm 3 wrote an empty string for a release that isn't uninstalled. */
+    readonly deleted?: string;
     readonly description: string;
     readonly status: ReleaseStatus;
     readonly notes?: string;
-    /** Only `helm status --show-resources` sets this. */
+    /** Only `helm status` sets this. */
     readonly resources?: Readonly<Record<string, readonly unknown[]>>;
   };
   readonly chart: StoredChart;
@@ -38,6 +43,8 @@ export interface Release {
   hooks: readonly Hook[];
   readonly version: number;
   readonly namespace: string;
+  /** Helm 3 recorded none, and applied on the client. */
+  readonly apply_method?: ApplyMethod;
   /** The labels of the record's Secret. They aren't part of the JSON. */
   readonly labels: Readonly<Record<string, string>>;
 }
@@ -59,24 +66,33 @@ export const storedChart = ({ metadata, lock, templates, values, schema, files }
   templates: storedFiles(templates),
   values: sortKeys(values) as Values,
   schema: schema ? encodeBase64(schema) : null,
+  schemamodtime: '0001-01-01T00:00:00Z',
   files: storedFiles(files),
 });
 
 /** Returns the chart's name and version, such as `shop-0.1.0`. */
 export const chartLabel = ({ chart: { metadata } }: Release): string => `${metadata.name}-${metadata.version}`;
 
+const withoutEmpty = (fields: object): Values => Object.fromEntries(Object.entries(fields).filter(([, value]) => value));
+
+function hookJson(hook: Hook): Values {
+  const { started_at, completed_at, phase } = hook.last_run;
+  return { ...hook, last_run: { ...withoutEmpty({ started_at, completed_at }), phase } };
+}
+
 /** The record as Go encodes it, with its fields in order and without the empty ones. */
-export function releaseJson({ name, info, chart, config, manifest, hooks, version, namespace }: Release): Values {
+export function releaseJson({ name, info, chart, config, manifest, hooks, version, namespace, apply_method }: Release): Values {
   const { first_deployed, last_deployed, deleted, description, status, notes, resources } = info;
   return {
     name,
-    info: { first_deployed, last_deployed, deleted, description, status, ...(notes && { notes }), ...(resources && { resources }) },
+    info: withoutEmpty({ first_deployed, last_deployed, deleted, description, status, notes, resources }),
     chart,
     ...(Object.keys(config).length > 0 && { config: sortKeys(config) }),
     ...(manifest && { manifest }),
-    ...(hooks.length > 0 && { hooks }),
+    ...(hooks.length > 0 && { hooks: hooks.map(hookJson) }),
     version,
     namespace,
+    ...(apply_method && { apply_method }),
   };
 }
 

@@ -6,6 +6,8 @@ import { checkReachable } from '../kube/capabilities.ts';
 import { updateResources } from '../kube/changes.ts';
 import { withOwner } from '../kube/ownership.ts';
 import { buildResources, type Resource } from '../kube/resources.ts';
+import { logLine } from '../log.ts';
+import { applyMethodFor } from './modes.ts';
 import { checkReleaseName } from './name.ts';
 import type { ApplyOptions } from './options.ts';
 import { setStatus, type Release } from './record.ts';
@@ -27,9 +29,10 @@ const AFTERMATH: Partial<Record<Stage, Aftermath>> = {
 };
 
 /** Returns a pending copy of an earlier revision, numbered to follow the latest one. */
-function revive(earlier: Release, latest: Release, nowMs: number): Release {
+function revive(earlier: Release, latest: Release, nowMs: number, serverSide: string): Release {
   const dates = { first_deployed: latest.info.first_deployed, last_deployed: storedTime(nowMs), deleted: '' };
-  const copy = { ...earlier, version: latest.version + 1, info: { ...earlier.info, ...dates } };
+  const apply_method = applyMethodFor(serverSide, earlier.apply_method);
+  const copy = { ...earlier, apply_method, version: latest.version + 1, info: { ...earlier.info, ...dates } };
   setStatus(copy, 'pending-rollback', `Rollback to ${earlier.version}`);
   return copy;
 }
@@ -58,7 +61,10 @@ async function recordFailure(session: Session, latest: Release, release: Release
   const aftermath = AFTERMATH[failure.stage];
   if (!aftermath) return failure.error;
   const description = `${aftermath.subject} "${release.name}" failed: ${messageOf(failure.error)}`;
-  if (aftermath.isHalfWritten) await recordStatus(session, latest, 'superseded');
+  if (aftermath.isHalfWritten) {
+    await session.err(logLine('WARN', description));
+    await recordStatus(session, latest, 'superseded');
+  }
   await recordStatus(session, release, 'failed', description);
   if (!aftermath.isHalfWritten) return wrapError(`release ${release.name} failed`, failure.error);
   if (cleansUp) await cleanUp(session, 'rollback', failure);
@@ -77,17 +83,18 @@ async function recordSuccess(session: Session, release: Release): Promise<void> 
 export async function rollBack(session: Session, name: string, version: number, options: ApplyOptions): Promise<void> {
   const { history, target } = await findRollbackTarget(session, name, version);
   const latest = history.at(-1)!;
-  const release = revive(target, latest, session.nowMs());
+  const release = revive(target, latest, session.nowMs(), options.serverSide);
   await trimHistory(session, history, options.historyMax);
   await createRevision(session, release);
   const originals = await objectsOf(session, latest, 'current');
   const targets = withOwner(await objectsOf(session, release, 'new'), release);
+  const update = { ...options, isServerSide: release.apply_method === 'ssa', adoptsClientSideFields: true };
   const failure = await rollOut((task) => task(session), {
     operation: 'rollback',
     release,
     options,
     targets,
-    write: (session, created) => updateResources(session, originals, targets, { isForced: options.isForced, created }),
+    write: (session, created) => updateResources(session, originals, targets, { ...update, created }),
   });
   if (failure) throw await recordFailure(session, latest, release, failure, options.cleansUp);
   await recordSuccess(session, release);

@@ -4,7 +4,7 @@ import { HelmError } from '../command.ts';
 import { messageOf, wrapError } from '../errors.ts';
 import { deleteResources } from '../kube/changes.ts';
 import type { Resource } from '../kube/resources.ts';
-import { waitUntilReady } from '../kube/wait.ts';
+import { WAITERS } from '../kube/wait.ts';
 import { CanceledError } from './deploy.ts';
 import { runHooks } from './hooks.ts';
 import type { ApplyOptions } from './options.ts';
@@ -44,7 +44,7 @@ async function runStage(session: Session, stage: Stage, rollout: Rollout, create
   const { operation, release, options, targets } = rollout;
   if (stage === 'write') await rollout.write(session, created);
   else if (stage !== 'wait') await runHooks(session, release, `${stage}-${operation}`, options);
-  else if (options.waits) await waitUntilReady(session, targets, options.timeoutMs, options.waitsForJobs);
+  else await WAITERS[options.waitStrategy].untilReady(session, targets, options.timeoutMs, options.waitsForJobs);
 }
 
 /** Runs the stages in order. Returns how far it got if one fails, and otherwise undefined. */

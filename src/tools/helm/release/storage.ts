@@ -6,6 +6,7 @@ import { Base64Error, decodeBase64, decodeBase64Text, encodeBase64 } from '#stdl
 import { HelmError, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
 import { messageOf, withContext, wrapError } from '../errors.ts';
+import { logLine } from '../log.ts';
 import { checkReleaseName } from './name.ts';
 import { releaseJson, setStatus, type Release, type ReleaseStatus } from './record.ts';
 
@@ -115,7 +116,8 @@ export async function recordRevision(session: Session, release: Release): Promis
   try {
     await updateRevision(session, release);
   } catch (error) {
-    await session.err(`WARNING: failed to record revision ${release.version} of "${release.name}": ${messageOf(error)}\n`);
+    const attributes = { name: release.name, revision: String(release.version), error: messageOf(error) };
+    await session.err(logLine('WARN', 'failed to update release', attributes));
   }
 }
 

@@ -13,7 +13,7 @@ function timeOf(stored: string): Time {
 }
 
 /** `Mon Jan  2 15:04:05 2006`, as `helm status` and `helm history` print a time. */
-export const ansicTime = (stored: string): string => formatTime('Mon Jan _2 15:04:05 2006', timeOf(stored));
+export const ansicTime = (stored = ''): string => formatTime('Mon Jan _2 15:04:05 2006', timeOf(stored));
 
 /** A time as `helm list` prints it. */
 export const listedTime = (stored: string, layout: string): string =>

@@ -5,7 +5,7 @@ import { HelmError } from '../command.ts';
 import { deleteResources } from '../kube/changes.ts';
 import { messageOf, withContext } from '../errors.ts';
 import { buildResources, RESOURCE_POLICY, type Resource } from '../kube/resources.ts';
-import { waitUntilDeleted } from '../kube/wait.ts';
+import { WAITERS } from '../kube/wait.ts';
 import { runHooks, type HookOptions } from './hooks.ts';
 import { checkReleaseName } from './name.ts';
 import { setStatus, type Release } from './record.ts';
@@ -13,13 +13,13 @@ import { deleteRevisions, NOT_FOUND, readHistory, recordRevision, recordStatus }
 import { storedTime } from './time.ts';
 
 /** The order in which Helm deletes kinds. Any other kind follows, in alphabetical order. */
-const UNINSTALL_ORDER = `APIService Ingress IngressClass Service CronJob Job StatefulSet HorizontalPodAutoscaler Deployment ReplicaSet
+const UNINSTALL_ORDER = `ValidatingWebhookConfiguration MutatingWebhookConfiguration
+  APIService Ingress IngressClass Service CronJob Job StatefulSet HorizontalPodAutoscaler Deployment ReplicaSet
   ReplicationController Pod DaemonSet RoleBindingList RoleBinding RoleList Role ClusterRoleBindingList ClusterRoleBinding
   ClusterRoleList ClusterRole CustomResourceDefinition PersistentVolumeClaim PersistentVolume StorageClass ConfigMap SecretList
   Secret ServiceAccount PodDisruptionBudget PodSecurityPolicy LimitRange ResourceQuota NetworkPolicy Namespace PriorityClass`.split(/\s+/);
 
 export interface UninstallOptions extends HookOptions {
-  readonly waits: boolean;
   readonly keepsHistory?: boolean;
   readonly ignoresMissing?: boolean;
   readonly propagationPolicy?: string;
@@ -85,8 +85,8 @@ class Removal {
     throw new HelmError(`failed to delete release: ${release.name}`);
   }
 
-  async wait(): Promise<void> {
-    if (this.options.waits) await waitUntilDeleted(this.session, this.doomed, this.options.timeoutMs);
+  wait(): Promise<void> {
+    return WAITERS[this.options.waitStrategy].untilDeleted(this.session, this.doomed, this.options.timeoutMs);
   }
 
   runHooks(event: 'pre-delete' | 'post-delete'): Promise<void> {
@@ -94,10 +94,11 @@ class Removal {
   }
 
   /** Deletes the release's records, unless --keep-history is set. */
-  closeHistory(): Promise<void> {
+  async closeHistory(): Promise<void> {
     const { session, history, release, options } = this;
-    if (options.keepsHistory) return recordStatus(session, release, 'uninstalled', options.description || 'Uninstallation complete');
-    return withContext('uninstall: Failed to purge the release', () => deleteRevisions(session, history));
+    if (!options.keepsHistory) return withContext('uninstall: Failed to purge the release', () => deleteRevisions(session, history));
+    await recordStatus(session, release, 'uninstalled', options.description || 'Uninstallation complete');
+    for (const earlier of history) if (earlier.info.status === 'deployed') await recordStatus(session, earlier, 'superseded');
   }
 }
 

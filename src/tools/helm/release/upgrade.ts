@@ -5,8 +5,9 @@ import { checkReachable } from '../kube/capabilities.ts';
 import { coalesceTables } from '../values/coalesce.ts';
 import { applyChange, planChange } from './change.ts';
 import { renderRevision, type Request } from './deploy.ts';
+import { applyMethodFor, dryRunMode } from './modes.ts';
 import { checkReleaseName } from './name.ts';
-import { dryRunMode, userLabels } from './options.ts';
+import { HIDE_SECRET_PROBLEM, userLabels } from './options.ts';
 import { computedValues, DRY_RUN_DESCRIPTION, setStatus, type Release } from './record.ts';
 import { readHistory, recordStatus, trimHistory, updateRevision } from './storage.ts';
 
@@ -37,14 +38,17 @@ export async function upgradeRelease(invocation: Invocation, request: Request): 
   const { session, flags } = invocation;
   await checkReachable(session);
   checkReleaseName(request.name);
+  const isDryRun = dryRunMode(invocation) !== 'none';
+  if (!isDryRun && flags.on('hide-secret')) throw new HelmError(HIDE_SECRET_PROBLEM);
   const history = await readHistory(session, request.name);
   const current = findCurrent(request.name, history);
   const last = history.at(-1)!;
   const labels = Object.fromEntries(Object.entries({ ...last.labels, ...userLabels(invocation) }).filter(([, value]) => value !== 'null'));
   const merged = await withWarnings(invocation.process, (warn) => reuseValues(invocation, request, current, warn));
-  const release = await renderRevision(invocation, merged, { version: last.version + 1, labels, current });
+  const apply_method = applyMethodFor(flags.text('server-side'), last.apply_method);
+  const release = await renderRevision(invocation, merged, { version: last.version + 1, labels, apply_method, current });
   const change = await planChange(invocation, release, current);
-  if (dryRunMode(invocation) !== 'none') {
+  if (isDryRun) {
     setStatus(release, 'pending-upgrade', flags.text('description') || DRY_RUN_DESCRIPTION);
     return release;
   }

@@ -187,8 +187,9 @@ export async function buildDependencies(invocation: Invocation, path: string): P
   const repositories = readRepositories(invocation);
   if (lockDigest(invocation.process, withUrls(metadata.dependencies ?? [], repositories), lock.dependencies) !== lock.digest) {
     const file = metadata.apiVersion === 'v1' ? 'requirements' : 'Chart';
+    const advice = file === 'Chart' ? " with 'helm dependency update'" : '';
     throw new HelmError(
-      `the lock file (${file}.lock) is out of sync with the dependencies file (${file}.yaml). Please update the dependencies`,
+      `the lock file (${file}.lock) is out of sync with the dependencies file (${file}.yaml). Please update the dependencies${advice}`,
     );
   }
   await saveAll(invocation, path, await resolveAll(invocation, path, lock.dependencies));

@@ -1,7 +1,7 @@
 /** Finds the chart that a command names: a path, `repo/name`, a name with `--repo`, or a URL (pkg/downloader). */
 import { baseName } from '#shell';
 import type { Chart } from '../chart/chart.ts';
-import { loadArchive, loadChart } from '../chart/load.ts';
+import { detectArchive, detectChart } from '../chart/detect.ts';
 import { defineFlag, HelmError, type FlagSpec, type Invocation } from '../command.ts';
 import { accessWithFlags, DOWNLOAD_FLAGS } from './access-flags.ts';
 import { missingDependencies, updateDependencies } from './dependencies.ts';
@@ -82,7 +82,7 @@ async function findSource(invocation: Invocation, reference: string): Promise<So
 }
 
 /** Downloads the archive of a chart that isn't on disk. */
-export async function downloadChart(invocation: Invocation, reference: string): Promise<{ fileName: string; archive: Uint8Array }> {
+export async function downdetectChart(invocation: Invocation, reference: string): Promise<{ fileName: string; archive: Uint8Array }> {
   const { url, access } = await findSource(invocation, reference);
   const archive = await download(invocation.process, url, access);
   return { fileName: baseName(new URL(url).pathname), archive };
@@ -93,11 +93,11 @@ export async function locateChart(invocation: Invocation, reference: string): Pr
   const { process, flags } = invocation;
   if (!kindOf(process, reference)) {
     if (/^[./]/.test(reference)) throw new HelmError(`path "${reference}" not found`);
-    return loadArchive(process, (await downloadChart(invocation, reference)).archive);
+    return detectArchive(process, (await downdetectChart(invocation, reference)).archive);
   }
   if (flags.text('repo')) await invocation.err(`WARNING: using the local chart "${reference}" and ignoring --repo\n`);
-  const chart = await loadChart(process, reference);
+  const chart = await detectChart(process, reference);
   if (!flags.on('dependency-update') || missingDependencies(chart).length === 0) return chart;
   await updateDependencies(invocation, reference);
-  return loadChart(process, reference);
+  return detectChart(process, reference);
 }

@@ -2,22 +2,22 @@
 import type { Process } from '#host';
 import { readBytes } from '#shell';
 import { textOf } from '#stdlib/template';
-import { isObject, type Flags } from '#stdlib';
+import type { Flags } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
-import { decodeValues } from '../chart/decode.ts';
+import { loadValues } from '../chart/decode.ts';
 import { wrapError, wrapErrors } from '../errors.ts';
 import { readLocalFile } from '../chart/file-errors.ts';
 import { defineFlag, HelmError, type FlagSpec } from '../command.ts';
 import { download, NoInternetError } from '../repo/download.ts';
 import { applyAssignments, typedValue, type ValueSyntax } from './set-syntax.ts';
-import { getKey, setKey } from './tables.ts';
+import { mergeInto } from './tables.ts';
 
 export const VALUE_FLAGS: readonly FlagSpec[] = [
   defineFlag('values', 'list', 'a YAML file or URL with values (can be repeated, and the last one wins)', { short: 'f' }),
   defineFlag('set', 'array', 'values such as replicaCount=2,image.tag=1.27 (can be repeated)'),
   defineFlag('set-string', 'array', 'like --set, but every value is a string'),
   defineFlag('set-file', 'array', 'like --set, but each value is read from a file: key=path'),
-  defineFlag('set-json', 'array', 'like --set, but each value is JSON'),
+  defineFlag('set-json', 'array', 'like --set, but each value is JSON; or one JSON object with values'),
   defineFlag('set-literal', 'array', 'one string value, taken as it is: key=text'),
 ];
 
@@ -29,12 +29,15 @@ async function readSource(process: Process, path: string): Promise<Uint8Array> {
   });
 }
 
-/** Merges `overrides` into `base`. Unlike in coalescing, null is an ordinary value. */
-function mergeInto(base: Values, overrides: Values): void {
-  for (const [key, value] of Object.entries(overrides)) {
-    const existing = getKey(base, key);
-    if (isObject(existing) && isObject(value)) mergeInto(existing, value);
-    else setKey(base, key, value);
+/** Applies --set-json, which takes either one JSON object or assignments. */
+function applyJson(values: Values, text: string): void {
+  const isWhole = text.trimStart().startsWith('{');
+  try {
+    if (isWhole) mergeInto(values, JSON.parse(text) as Values);
+    else applyAssignments(values, text, 'json');
+  } catch (error) {
+    if (!(error instanceof HelmError || error instanceof SyntaxError)) throw error;
+    throw new HelmError(`failed parsing --set-json data ${isWhole ? 'JSON: ' : ''}${text}`);
   }
 }
 
@@ -56,16 +59,10 @@ export async function userValues(process: Process, flags: Flags): Promise<Values
     const content = await readSource(process, path);
     mergeInto(
       values,
-      wrapErrors(`failed to parse ${path}`, () => decodeValues(content)),
+      wrapErrors(`failed to parse ${path}`, () => loadValues(content)),
     );
   }
-  for (const text of flags.list('set-json')) {
-    try {
-      applyAssignments(values, text, 'json');
-    } catch (error) {
-      throw error instanceof HelmError ? new HelmError(`failed parsing --set-json data ${text}`) : error;
-    }
-  }
+  for (const text of flags.list('set-json')) applyJson(values, text);
   apply('set', typedValue);
   apply('set-string', (text) => text);
   try {

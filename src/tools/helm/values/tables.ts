@@ -46,3 +46,12 @@ export function goTypeName(value: unknown): string {
   if (typeof value === 'object') return Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
   return { number: 'float64', bigint: 'int64', boolean: 'bool' }[typeof value as string] ?? 'string';
 }
+
+/** Merges `overrides` into `base`. Unlike in coalescing, null is an ordinary value. */
+export function mergeInto(base: Values, overrides: Values): void {
+  for (const [key, value] of Object.entries(overrides)) {
+    const existing = getKey(base, key);
+    if (isObject(existing) && isObject(value)) mergeInto(existing, value);
+    else setKey(base, key, value);
+  }
+}

@@ -1,10 +1,12 @@
-/** The lab's own version of Helm's installation script, get-helm-3. */
-import { HELM_RELEASE } from '#releases';
+/** The lab's own version of Helm's installation scripts, get-helm-3 and get-helm-4. */
 
-export const HELM_INSTALLER = `#!/usr/bin/env bash
+/** What a request for the latest Helm 3 names. Its download then says that the lab has another version. */
+export const HELM_3_RELEASE = '3.19.0';
+
+export const helmInstaller = (latest: string): string => `#!/usr/bin/env bash
 # Downloads Helm and installs it. This is a short script of the lab's own, and not Helm's.
 set -e
-version=\${DESIRED_VERSION:-v${HELM_RELEASE}}
+version=\${DESIRED_VERSION:-v${latest}}
 directory=\${HELM_INSTALL_DIR:-/usr/local/bin}
 sudo=sudo
 if [ "$(id -u)" = 0 ] || [ "$USE_SUDO" = false ]; then sudo=; fi

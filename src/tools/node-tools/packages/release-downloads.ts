@@ -21,7 +21,7 @@ import { archiveOf, baseName, loadGzip, type Outside, type Page } from '#shell';
 import { toHex } from '#stdlib';
 import { CNI_PLUGINS, CONTAINERD_PROGRAMS, RUNC_VERSION } from './catalog.ts';
 import { debText, programFile, type PackageFile } from './contents.ts';
-import { HELM_INSTALLER } from './helm-installer.ts';
+import { HELM_3_RELEASE, helmInstaller } from './helm-installer.ts';
 import { CRI_DOCKER_SOCKET, CRI_DOCKER_UNIT, CRI_DOCKERD_VERSION, DOCKER_INSTALLER } from './other-runtimes.ts';
 import { programText, replacing } from './program-files.ts';
 import { isPlausibleRelease, repositoryPage } from './repository.ts';
@@ -196,8 +196,10 @@ const withVersionFolder = (address: string): string =>
     .replace(/^(github\.com\/projectcalico\/calico\/releases)\/latest\/download/, `$1/download/v${CALICOCTL_VERSION}`);
 
 const TEXT_FILES: readonly (readonly [url: RegExp, text: string])[] = [
-  [/^raw\.githubusercontent\.com\/(?:helm|kubernetes)\/helm\/.+\/scripts\/get(?:-helm-[34])?$/, HELM_INSTALLER],
-  [/^get\.helm\.sh\/helm3?-latest-version$/, `v${HELM_RELEASE}\n`],
+  [/^raw\.githubusercontent\.com\/(?:helm|kubernetes)\/helm\/.+\/scripts\/get(?:-helm-4)?$/, helmInstaller(HELM_RELEASE)],
+  [/^raw\.githubusercontent\.com\/helm\/helm\/.+\/scripts\/get-helm-3$/, helmInstaller(HELM_3_RELEASE)],
+  [/^get\.helm\.sh\/helm4?-latest-version$/, `v${HELM_RELEASE}\n`],
+  [/^get\.helm\.sh\/helm3-latest-version$/, `v${HELM_3_RELEASE}\n`],
   [/^raw\.githubusercontent\.com\/cilium\/cilium-cli\/.+\/stable(?:-v0\.14)?\.txt$/, `v${CILIUM_CLI_VERSION}\n`],
   [/^raw\.githubusercontent\.com\/containerd\/containerd\/.+\/containerd\.service$/, LOCAL_CONTAINERD_UNIT],
   [/^raw\.githubusercontent\.com\/Mirantis\/cri-dockerd\/.+\/cri-docker\.service$/, CRI_DOCKER_UNIT],

@@ -61,6 +61,10 @@ function maintainerProblem(maintainer: Maintainer | null): string | undefined {
   return field && `invalid ${field} '${maintainer[field]}' for maintainer '${maintainer.name}'`;
 }
 
+/** Whether a version has all three numbers, without a `v` or leading zeros. */
+const isStrictVersion = (version: string): boolean =>
+  /^(?:(?:0|[1-9]\d*)\.){2}(?:0|[1-9]\d*)(?:[-+]|$)/.test(version) && parseVersion(version) !== undefined;
+
 function versionProblem(version: string): string | false {
   if (!parseVersion(version)) return `version '${version}' is not a valid SemVer`;
   return !satisfies(version, '>0.0.0-0') && `version ${version} is less than or equal to 0.0.0-0`;
@@ -86,11 +90,16 @@ const RULES: readonly (readonly [Finding['severity'], Rule])[] = [
   ['ERROR', ({ icon }) => icon && badUrl('icon')(icon)],
   ['ERROR', sinceV2('type', 'chart type is not valid in', 'It is valid')],
   ['ERROR', sinceV2('dependencies', 'dependencies are not valid in the Chart file with', 'They are valid')],
+  ['WARNING', ({ version = '' }) => !isStrictVersion(version) && `version '${version}' is not a valid SemVerV2`],
 ];
 
 export async function lintChartFile(content: Uint8Array): Promise<Finding[]> {
   const metadata = await attempt(() => decodeMetadata(content));
   if (metadata instanceof HelmError) return finding('ERROR', PATH, `unable to parse YAML\n\t${metadata.message}`);
   const chart = { ...metadata, written: decodeValues(content) };
-  return RULES.flatMap(([severity, rule]) => finding(severity, PATH, rule(chart)));
+  const strict = await attempt(() => decodeMetadata(content, true));
+  return [
+    ...finding('WARNING', PATH, strict instanceof HelmError && `failed to strictly parse chart metadata file\n\t${strict.message}`),
+    ...RULES.flatMap(([severity, rule]) => finding(severity, PATH, rule(chart))),
+  ];
 }

@@ -14,12 +14,13 @@ import { readArchive } from '../sources.ts';
 import { withWarnings } from '../warnings.ts';
 import { lintChartFile } from './chart-file.ts';
 import { attempt, finding, type Finding } from './findings.ts';
-import { lintTemplates, type LintOptions } from './templates.ts';
+import { lintCrds, lintTemplates, type LintOptions } from './templates.ts';
 
 /** A directory or an archive that may not be a valid chart. */
 interface Source {
   /** Returns undefined if the file doesn't exist. Throws HelmError. */
   read(name: string): Uint8Array | undefined;
+  hasDirectory(name: string): boolean;
   load(): Promise<Chart>;
 }
 
@@ -31,6 +32,7 @@ async function openSource(process: Process, path: string): Promise<Source> {
     const exists = (name: string): boolean => process.files.stat(resolvePath(process.cwd, joinPath(path, name))) !== undefined;
     return {
       read: (name) => (exists(name) ? readLocalFile(process, joinPath(path, name)) : undefined),
+      hasDirectory: (name) => process.files.stat(resolvePath(process.cwd, joinPath(path, name)))?.kind === 'directory',
       load: () => loadChart(process, path),
     };
   }
@@ -38,14 +40,16 @@ async function openSource(process: Process, path: string): Promise<Source> {
   const files = await readArchive(process, bytes).catch((error: unknown) => {
     throw wrapError('unable to extract tarball', error);
   });
-  return { read: (name) => files.find((file) => file.name === name)?.data, load: () => loadFiles(process, files) };
+  return { read: (name) => files.find((file) => file.name === name)?.data,
+ hasDirectory: (name) => files.some((file) => file.name.startsWith(`${name}/`)),
+ load: () => loadFiles(process, files) };
 }
 
 async function lintValues(source: Source, { process, config, skipSchema }: LintOptions): Promise<Finding[]> {
   const path = 'values.yaml';
   const content = source.read(path);
   if (!content) return finding('INFO', path, 'file does not exist');
-  const defaults = await attempt(() => decodeValues(content, 'chartutil.Values'));
+  const defaults = await attempt(() => decodeValues(content, 'common.Values'));
   if (defaults instanceof HelmError) return finding('ERROR', path, `unable to parse YAML: ${defaults.message}`);
   const values = await withWarnings(process, (warn) => coalesceTables(config, defaults, warn));
   const schema = source.read('values.schema.json');
@@ -62,6 +66,9 @@ function lintDependencies(chart: Chart, directory: string): Finding[] {
   ];
 }
 
+const missingTemplates = (source: Source): Finding[] =>
+  source.read('templates') ? finding('ERROR', 'templates/', 'not a directory') : finding('WARNING', 'templates/', 'directory does not exist');
+
 /** Returns what is wrong with the chart at a path. Throws HelmError if there is nothing that looks like a chart. */
 export async function lintChart(path: string, options: LintOptions): Promise<Finding[]> {
   const { process } = options;
@@ -76,16 +83,20 @@ export async function lintChart(path: string, options: LintOptions): Promise<Fin
   }
   const findings = [...(await lintChartFile(chartFile)), ...(await lintValues(source, options))];
   const chart = await attempt(() => source.load());
-  if (chart instanceof HelmError)
+  const templates = source.hasDirectory('templates') ? undefined : missingTemplates(source);
+  if (chart instanceof HelmError) {
+    const message = `unable to load chart\n\t${chart.message}`;
     return [
       ...findings,
-      ...finding('ERROR', 'templates/', chart.message),
-      ...finding('ERROR', '', `unable to load chart\n\t${chart.message}`),
+      ...(templates ?? finding('ERROR', 'templates/', chart.message)),
+      ...finding('ERROR', '', message),
+      ...finding('ERROR', 'crds/', source.hasDirectory('crds') && chart.message),
     ];
-  const isTemplatesFile = chart.files.some(({ name }) => name === 'templates');
+  }
   return [
     ...findings,
-    ...(isTemplatesFile ? finding('WARNING', 'templates/', 'not a directory') : await lintTemplates(chart, options)),
+    ...(templates ?? (await lintTemplates(chart, options))),
     ...lintDependencies(chart, resolvePath(process.cwd, path)),
+    ...(source.hasDirectory('crds') ? await lintCrds(chart) : finding('ERROR', 'crds/', source.read('crds') && 'not a directory')),
   ];
 }

@@ -1,4 +1,4 @@
-/** The lint rules for templates and the objects that they render, as in Helm's `lint/rules/template.go`. */
+/** The lint rules for templates, the objects that they render, and `crds/`, as in Helm's `lint/rules`. */
 import { formatFieldErrors, invalid, isDns1035Label, isDns1123Label, isDns1123Subdomain, isPathSegmentName, path } from '#apimachinery';
 import type { Process } from '#host';
 import { quoteGo } from '#stdlib';
@@ -7,9 +7,10 @@ import { renderChart } from '../../engine/render.ts';
 import { coalesceValues } from '../../values/coalesce.ts';
 import { checkValues } from '../../values/schema/check.ts';
 import type { Capabilities } from '../capabilities.ts';
-import type { Chart, ChartFile, Values } from '../chart.ts';
-import { decodeYaml, STRING_MAP, type GoType } from '../decode.ts';
+import type { Chart, Values } from '../chart.ts';
+import { decodeYaml, splitDocuments, STRING_MAP, type GoType } from '../decode.ts';
 import { resolveDependencies } from '../dependencies.ts';
+import { collectCrds } from '../prepare.ts';
 import { withWarnings } from '../warnings.ts';
 import { deprecationWarning } from './deprecations.ts';
 import { attempt, finding, type Finding } from './findings.ts';
@@ -29,7 +30,7 @@ interface LintedObject {
 }
 
 const OBJECT: GoType = {
-  name: 'rules.K8sYamlStruct',
+  name: 'rules.k8sYamlStruct',
   fields: {
     apiVersion: 'string',
     Kind: 'string',
@@ -76,22 +77,14 @@ function lintDocument(name: string, document: string, wholeFile: string, kubeVer
       name,
       lacksSelector && `a ${kind} must contain matchLabels or matchExpressions, and ${quoteGo(objectName)} does not`,
     ),
-    ...finding('ERROR', name, hasPolicy && "Annotation 'helm.sh/resource-policy' within List objects are ignored"),
+    ...finding('ERROR', name, hasPolicy && "annotation 'helm.sh/resource-policy' within List objects are ignored"),
   ];
 }
 
-function lintSource({ name, data }: ChartFile): Finding[] {
-  const text = new TextDecoder().decode(data);
+function lintExtension(name: string): Finding[] {
   const extension = /\.[^./]*$/.exec(name)?.[0] ?? '';
   const isAllowed = ['.yaml', '.yml', '.tpl', '.txt'].includes(extension);
-  const crdHook =
-    'manifest is a crd-install hook. This hook is no longer supported in v3 and all CRDs should also exist the crds/ directory at the top level of the chart';
-  const releaseTime = '.Release.Time has been removed in v3, please replace with the `now` function in your templates';
-  return [
-    ...finding('ERROR', name, !isAllowed && `file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`),
-    ...finding('WARNING', name, /helm\.sh\/hook"?:\s+crd-install/.test(text) && crdHook),
-    ...finding('ERROR', name, text.includes('.Release.Time') && releaseTime),
-  ];
+  return finding('ERROR', name, !isAllowed && `file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`);
 }
 
 function indentProblem(text: string): string | false {
@@ -112,16 +105,32 @@ export async function lintTemplates(chart: Chart, options: LintOptions): Promise
   const rendered = await attempt(() => render(chart, options));
   if (rendered instanceof HelmError) return finding('ERROR', 'templates/', rendered.message);
   const findings: Finding[] = [];
-  for (const template of chart.templates) {
-    const { name } = template;
+  for (const { name } of chart.templates) {
     const text = name.endsWith('.yaml') ? (rendered.get(`${chart.metadata.name}/${name}`) ?? '') : '';
-    findings.push(...lintSource(template), ...finding('WARNING', name, indentProblem(text)));
-    // Split only at a `---` after a newline. A `---` on the first line stays in the document, so that line numbers in errors count it.
-    for (const document of text.split(/(?<=\n)---[ \t]*(?:#.*)?\r?(?:\n|$)/)) {
+    findings.push(...lintExtension(name), ...finding('WARNING', name, indentProblem(text)));
+    for (const document of splitDocuments(text)) {
       await options.process.yield();
       const found = await attempt(() => lintDocument(name, document, text, options.capabilities.kubeVersion));
       if (found instanceof HelmError) return [...findings, ...finding('ERROR', name, `unable to parse YAML: ${found.message}`)];
       findings.push(...found);
+    }
+  }
+  return findings;
+}
+
+/** Checks that the files in `crds/` hold CustomResourceDefinitions. It stops at the first document that isn't YAML. */
+export async function lintCrds(chart: Chart): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const { name: path, data } of collectCrds(chart)) {
+    const name = path.slice(path.indexOf('/crds/') + 1);
+    for (const document of splitDocuments(new TextDecoder().decode(data))) {
+      const object: LintedObject | HelmError | null = await attempt(() => decodeYaml(document, OBJECT));
+      if (object instanceof HelmError) return [...findings, ...finding('ERROR', name, `unable to parse YAML: ${object.message}`)];
+      if (!object) continue;
+      findings.push(
+        ...finding('ERROR', name, !object.apiVersion?.startsWith('apiextensions.k8s.io') && "apiVersion is not in 'apiextensions.k8s.io'"),
+        ...finding('ERROR', name, object.Kind !== 'CustomResourceDefinition' && "object kind is not 'CustomResourceDefinition'"),
+      );
     }
   }
   return findings;

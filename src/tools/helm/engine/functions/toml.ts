@@ -36,12 +36,17 @@ function tableLines(table: GoMap, path: readonly string[]): string[] {
   });
 }
 
-function toToml(value: unknown): string {
+function mustToToml(value: unknown): string {
   const data = toData(value);
   if (data === null) return '';
+  if (isMap(data)) return [...tableLines(data, []), ''].join('\n').replace(/^\n/, '');
+  if (isTable(data)) throw new TomlError('toml: top-level values must be Go maps or structs');
+  return inlineText(data);
+}
+
+function toToml(value: unknown): string {
   try {
-    if (!isMap(data)) return isTable(data) ? 'toml: top-level values must be Go maps or structs' : inlineText(data);
-    return [...tableLines(data, []), ''].join('\n').replace(/^\n/, '');
+    return mustToToml(value);
   } catch (error) {
     if (error instanceof TomlError) return error.message;
     throw error;
@@ -63,5 +68,6 @@ function fromToml(text: string): unknown {
 
 export const TOML_FUNCTIONS: GoFunctions = {
   toToml: goFunction(['any'], toToml),
+  mustToToml: goFunction(['any'], mustToToml),
   fromToml: ofString(fromToml),
 };
