@@ -107,12 +107,12 @@ export const SERVER_SCENARIOS: Readonly<Record<string, string>> = {
     helm install shop ./shop --take-ownership
     helm upgrade shop ./shop --force-conflicts
     ${CONFIG}
-    helm upgrade shop ./shop --set-file extra=typo.txt
     helm upgrade shop ./shop --set-file extra=nameless.txt
+    helm upgrade shop ./shop --set-file extra=typo.txt
     helm uninstall shop --keep-history
     helm list
     helm list -a
-    helm install shop ./shop --replace --server-side=false --set-file extra=typo.txt
+    helm install shop ./shop --replace --server-side=false
     ${CONFIG}
     helm status shop --show-resources
     helm history shop`,

@@ -101,7 +101,7 @@ function holds(actual: Version, { operator, version, wildcard }: Comparison): bo
 export function constraintProblem(constraint: string): string | undefined {
   if (constraint.length > CONSTRAINT_LENGTH_MAX) return `improper constraint: longer than ${CONSTRAINT_LENGTH_MAX} characters`;
   const improper = constraint.split('||').find((part) => !parseComparisons(part));
-  return improper === undefined ? undefined : `improper constraint: ${improper}`;
+  return improper === undefined ? undefined : `improper constraint: ${JSON.stringify(improper)}`;
 }
 
 /** Whether a version meets a constraint. The result is false if either is invalid. A prerelease needs a prerelease in the range. */

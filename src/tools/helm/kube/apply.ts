@@ -1,9 +1,8 @@
 /** Server-side apply, in which the API server merges an object and records that Helm owns the fields of its manifest. */
 import { decodeFieldsV1, encodeFieldsV1, formatGroupVersionKind, isConflict, unionOf, type KubeObject } from '#apimachinery';
 import { PATCH_TYPES, toJson, type Session } from '#kubectl';
-import { HelmError } from '../command.ts';
 import { wrapError } from '../errors.ts';
-import { getLive, NO_NAME, objectPath, type Resource } from './resources.ts';
+import { getLive, objectPath, type Resource } from './resources.ts';
 
 export const FIELD_MANAGER = 'helm';
 
@@ -20,7 +19,6 @@ export async function applyResource(session: Session, resource: Resource, forces
   const query = { fieldManager: FIELD_MANAGER, fieldValidation: 'Strict', force: String(forcesConflicts) };
   const request = { method: 'PATCH', query, contentType: 'application/apply-patch+yaml', body: toJson(resource.object, 0) };
   try {
-    if (!resource.object.metadata.name) throw new HelmError(NO_NAME);
     return { api: resource.api, object: await session.json<KubeObject>({ ...request, path: objectPath(resource) }) };
   } catch (error) {
     const problem = isConflict(error) ? 'conflict occurred while applying object' : 'server-side apply failed for object';

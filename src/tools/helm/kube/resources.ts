@@ -15,9 +15,6 @@ export interface Resource {
 /** The annotation whose value `keep` tells Helm not to delete an object. */
 export const RESOURCE_POLICY = 'helm.sh/resource-policy';
 
-/** The error of Go's client for a request that needs an object's name. */
-export const NO_NAME = 'resource name may not be empty';
-
 function jsonType(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value === 'bigint' ? 'number' : typeof value;
@@ -95,11 +92,14 @@ export async function buildResources(session: Session, manifest: string): Promis
 export const resourceKey = ({ api, object: { metadata } }: Resource): string =>
   [api.group, api.kind, metadata.namespace, metadata.name].join('/');
 
-export const objectPath = ({ api, object: { metadata } }: Resource): string => pathOf(api, metadata.namespace, metadata.name);
+/** Throws HelmError for an object without a name, whose path would stand for all objects of its kind. */
+export function objectPath({ api, object: { metadata } }: Resource): string {
+  if (!metadata.name) throw new HelmError('resource name may not be empty');
+  return pathOf(api, metadata.namespace, metadata.name);
+}
 
 /** Returns the object as the cluster has it now, or undefined if it doesn't exist. */
 export async function getLive(session: Session, resource: Resource): Promise<KubeObject | undefined> {
-  if (!resource.object.metadata.name) throw new HelmError(NO_NAME);
   try {
     return await session.json<KubeObject>({ method: 'GET', path: objectPath(resource) });
   } catch (error) {

@@ -66,7 +66,6 @@ export const storedChart = ({ metadata, lock, templates, values, schema, files }
   templates: storedFiles(templates),
   values: sortKeys(values) as Values,
   schema: schema ? encodeBase64(schema) : null,
-  schemamodtime: '0001-01-01T00:00:00Z',
   files: storedFiles(files),
 });
 
@@ -83,10 +82,11 @@ function hookJson(hook: Hook): Values {
 /** The record as Go encodes it, with its fields in order and without the empty ones. */
 export function releaseJson({ name, info, chart, config, manifest, hooks, version, namespace, apply_method }: Release): Values {
   const { first_deployed, last_deployed, deleted, description, status, notes, resources } = info;
+  const { metadata, lock, templates, values, schema, schemamodtime = '0001-01-01T00:00:00Z', files } = chart;
   return {
     name,
     info: withoutEmpty({ first_deployed, last_deployed, deleted, description, status, notes, resources }),
-    chart,
+    chart: { metadata, lock, templates, values, schema, schemamodtime, files },
     ...(Object.keys(config).length > 0 && { config: sortKeys(config) }),
     ...(manifest && { manifest }),
     ...(hooks.length > 0 && { hooks: hooks.map(hookJson) }),

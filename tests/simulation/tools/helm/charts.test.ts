@@ -8,7 +8,7 @@ const CHART_FILE = '{apiVersion: v2, name: app, version: 1.0.0}';
 
 let student: Student;
 beforeAll(async () => {
-  // Only on 1.33 does Helm assume another version than the cluster's, which shows where a version came from.
+  // Helm assumes another version than this cluster's, which shows where a version came from.
   student = await bootedCluster('helm-charts', { kubernetesVersion: '1.33', controlPlanes: 1, workers: 0 });
 });
 afterAll(() => student.lab.close());
@@ -41,22 +41,23 @@ test.each([
   [{ 'app/values.schema.json': explodingSchema }, 'the schema is too complex for the lab to check'],
 ])('an archive is refused and nothing is written (%#)', async (files, message) => {
   await writeChart(files);
-  const { stdout, stderr } = (await student.attempt('helm template app.tgz --output-dir out; echo $?; ls', 10_000))!;
+  const { stdout, stderr } = (await student.attempt('helm template app.tgz --output-dir out; echo $?; ls; helm lint app.tgz >&2', 10_000))!;
+  // Only `helm lint` says why an archive can't be unpacked.
   expect(stderr).toContain(message);
   expect(stdout).toMatch(/^1\n/);
   expect(stdout).not.toMatch(/^out$|x\.yaml|templates/m);
 });
 
-test('template asks the cluster only with --validate and --dry-run=server', async () => {
+test('template asks the cluster only with --dry-run=server or the deprecated --validate', async () => {
   const name = '{{ dig "metadata" "name" "none" (lookup "v1" "Namespace" "" "default") }}';
   await writeChart({
     'app/templates/map.yaml': `apiVersion: v1\nkind: {{ .Values.kind | default "ConfigMap" }}\nmetadata:\n  name: ${name}-{{ .Capabilities.KubeVersion.Minor }}`,
   });
-  expect(await student.sh('KUBECONFIG=/nowhere helm template app.tgz')).toContain('name: none-34');
-  expect(await student.sh('helm template app.tgz --validate')).toContain('name: none-33');
-  expect(await student.sh('helm template app.tgz --dry-run=server')).toContain('name: default-34');
+  expect(await student.sh('KUBECONFIG=/nowhere helm template app.tgz')).toContain('name: none-36');
+  expect(await student.sh('helm template app.tgz --validate')).toContain('name: default-33');
+  expect(await student.sh('helm template app.tgz --dry-run=server')).toContain('name: default-33');
   await expect(student.sh('helm template app.tgz --validate --set kind=Map')).rejects.toThrow('no matches for kind "Map" in version "v1"');
-  await student.sh('kubectl create configmap none-33');
+  await student.sh('kubectl create configmap default-33');
   await expect(student.sh('helm template app.tgz --validate')).rejects.toThrow('exists and cannot be imported into the current release');
 });
 

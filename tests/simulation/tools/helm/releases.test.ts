@@ -70,18 +70,44 @@ describe('helm', () => {
       metadata: { name },
       spec: { ...podTemplate(port), ...spec },
     });
-    expect(await errorOf(installing(name, workload(81), '--atomic --timeout 5s'))).toContain('context deadline exceeded');
+    expect(await errorOf(installing(name, workload(81), '--rollback-on-failure --timeout 5s'))).toMatch(
+      new RegExp(`resource ${kind}/${name}/${name} not ready. status: InProgress, message: .*\ncontext deadline exceeded`),
+    );
     await student.sh(installing(name, workload(80), '--wait'));
+    await student.sh(installing(name, workload(80), '--wait=legacy'));
     expect(await student.sh(`kubectl get pods -n ${name}`)).toMatch(/1\/1 +Running/);
   });
 
   it.each([
     ['Service', { type: 'LoadBalancer', loadBalancerClass: 'example.com/none', ports: [{ port: 80 }] }],
     ['PersistentVolumeClaim', { storageClassName: 'none', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }],
-  ])('times out on a %s that stays pending', async (kind, spec) => {
+  ])('times out with --wait=legacy on a %s that stays pending', async (kind, spec) => {
     const name = kind.toLowerCase();
-    const line = installing(name, { apiVersion: 'v1', kind, metadata: { name }, spec }, '--wait --timeout 3s');
+    const line = installing(name, { apiVersion: 'v1', kind, metadata: { name }, spec }, '--wait=legacy --timeout 3s');
     expect(await errorOf(line)).toBe('Error: context deadline exceeded\n');
+  });
+
+  it("stops waiting for a StatefulSet whose pod keeps crashing", async () => {
+    const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'busybox:1.36', command: ['false'], readinessProbe: { tcpSocket: { port: 80 } } }] } };
+    const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: { ...podTemplate(80), template } };
+    expect(await errorOf(installing('crash', set, '--wait'))).toBe(
+      'Error: resource StatefulSet/crash/db not ready. status: Failed, message: 1 pods have failed\n',
+    );
+  });
+
+  it('prints the logs of a test whose pod is deleted after it succeeds', async () => {
+    const annotations = { 'helm.sh/hook': 'test', 'helm.sh/hook-delete-policy': 'hook-succeeded' };
+    const spec = { restartPolicy: 'Never', containers: [{ name: 'check', image: 'busybox:1.36', command: ['echo', 'fine'] }] };
+    await student.sh(installing('brief', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'check', annotations }, spec }, ''));
+    expect(await student.sh('helm test brief -n brief --logs')).toContain('POD LOGS: check\nfine\n');
+    expect(await student.sh('kubectl get pods -n brief -o name')).toBe('');
+  });
+
+  it("doesn't delete other objects in place of one without a name", async () => {
+    await student.sh(installing('nameless', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'a-' } }, '--server-side=false'));
+    await student.sh('kubectl create configmap mine -n nameless');
+    expect(await errorOf('helm uninstall nameless -n nameless')).toContain('resource name may not be empty');
+    expect(await student.sh('kubectl get configmap mine -n nameless -o name')).toBe('configmap/mine\n');
   });
 
   describe('after a failure', () => {
@@ -102,7 +128,7 @@ describe('helm', () => {
     it("has no deployed revision if a rollback couldn't change an object", async () => {
       await student.sh(installing('fixed', configMap({ data: { a: '1' } }), ''));
       await student.sh(installing('fixed', configMap({ data: { a: '2' }, immutable: true }), ''));
-      expect(await errorOf('helm rollback fixed -n fixed --cleanup-on-fail')).toMatch(/^Error: cannot patch "extra".*immutable/);
+      expect(await errorOf('helm rollback fixed -n fixed --cleanup-on-fail')).toMatch(/^Error: server-side apply failed for object fixed\/extra .*immutable/m);
       expect(await historyOf('fixed')).toEqual([
         'superseded: Install complete',
         'superseded: Upgrade complete',
@@ -114,7 +140,7 @@ describe('helm', () => {
       const spec = { type: 'LoadBalancer', loadBalancerClass: 'example.com/none', ports: [{ port: 80 }] };
       await student.sh(installing('slow', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'extra' }, spec }, ''));
       await student.sh(installing('slow', configMap(), ''));
-      expect(await errorOf('helm rollback slow -n slow --wait --timeout 1s --cleanup-on-fail')).toBe(
+      expect(await errorOf('helm rollback slow -n slow --wait=legacy --timeout 1s --cleanup-on-fail')).toBe(
         'Error: release slow failed: context deadline exceeded\n',
       );
       expect(await historyOf('slow')).toEqual([
@@ -133,12 +159,12 @@ describe('helm', () => {
         /^WARNING: .*forbidden[^]*\nError: failed to delete release: held\n$/,
       );
       expect(await historyOf('held')).toEqual(['uninstalling: Deletion in progress (or silently failed)']);
-      expect(await errorOf('helm uninstall held -n held --wait --timeout 1s --keep-history')).toBe(
+      expect(await errorOf('helm uninstall held -n held --wait=legacy --timeout 1s --keep-history')).toBe(
         'Error: uninstallation completed with 1 error(s): context deadline exceeded\n',
       );
       expect(await historyOf('held')).toEqual(['uninstalled: Uninstallation complete']);
       await student.sh('helm uninstall held -n held');
-      expect(await student.sh('helm list -aq -n held')).toBe('');
+      expect(await student.sh('helm list -q -n held')).toBe('');
     });
   });
 
@@ -172,7 +198,7 @@ describe('helm', () => {
     for (const namespace of ['left', 'right']) await student.sh(`helm install twin ./app -n ${namespace} --create-namespace`);
     await errorOf('helm install twin ./app -n broken --create-namespace --set-file extra=no-ports.txt');
     await student.sh('helm uninstall twin -n left --keep-history');
-    expect(await list('')).toBe('broken\nright\n');
+    expect(await list('')).toBe('broken\nleft\nright\n');
     expect(await list('--deployed')).toBe('right\n');
     expect(await list('--failed --uninstalled')).toBe('broken\nleft\n');
   });
@@ -210,7 +236,7 @@ describe('helm', () => {
 
   it.each([
     ['helm list --kube-as-user ada', /^Error: list: failed to list: secrets is forbidden: User "ada"/],
-    ['helm list --kube-apiserver https://127.0.0.1:1', /^Error: Kubernetes cluster unreachable: Get .*connection refused/],
+    ['helm list --kube-apiserver https://127.0.0.1:1', /^Error: kubernetes cluster unreachable: Get .*connection refused/],
     ['helm list --filter "("', /^Error: error parsing regexp: missing closing \)/],
     ['helm list -l "a b"', /^Error: unable to parse requirement/],
     ['HELM_DRIVER=configmap helm list', /HELM_DRIVER=configmap/],

@@ -32,12 +32,13 @@ const versionsOf = async (flags: string): Promise<string[]> =>
   );
 
 test("a new workstation has no repository, and Helm leads to the lab's", async () => {
-  for (const line of ['helm repo list', 'helm search repo nginx', 'helm repo update', 'helm show values bitnami/nginx'])
+  for (const line of ['helm search repo nginx', 'helm repo update', 'helm show values bitnami/nginx'])
     expect(await student.run(line)).toMatchObject({
       exitCode: 1,
       stdout: '',
       stderr: expect.stringContaining(`helm repo add lab ${LAB}\n`),
     });
+  expect(await student.run('helm repo list')).toMatchObject({ exitCode: 0, stderr: expect.stringContaining(`helm repo add lab ${LAB}\n`) });
   expect(await student.sh('helm repo list -o json')).toBe('[]\n');
 });
 

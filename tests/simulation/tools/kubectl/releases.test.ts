@@ -164,18 +164,3 @@ it("takes its version from the machine or from the image's tag", async () => {
   expect(await output('minikube start --keep-context --kubernetes-version=1.35')).not.toContain('no effect');
   expect(await output('minikube start --keep-context --kubernetes-version=v1.3')).toMatch(/runs Kubernetes v1.35.*no effect/s);
 });
-
-it("follows Helm 4's flags or refuses them", async () => {
-  await student.sh(`helm create one && echo '# {{ .Capabilities.KubeVersion }}' > one/templates/version.yaml`);
-  expect(await output('helm template ./one')).toContain('# v1.35.0');
-  const install = 'helm install one ./one --set image.tag=missing --timeout=2s';
-  expect(await output(`${install} --server-side`)).toContain("doesn't support --server-side");
-  expect(await output(`${install} --wait=soon`)).toContain('invalid argument "soon"');
-  expect(await output(`${install} --rollback-on-failure`)).toContain('has been uninstalled');
-  expect(await output(`${install} --wait=hookOnly --server-side=false`)).toContain('STATUS: deployed');
-  await student.sh('kubectl label deployment one stray=yes');
-  expect(await output('helm upgrade one ./one --force-replace --wait=watcher --timeout=2s')).toContain('context deadline exceeded');
-  expect(await output('kubectl get deployment -l stray')).toContain('No resources');
-  await student.sh('helm rollback one 1 --dry-run=server');
-  expect(await output('helm status one')).toContain('REVISION: 2');
-});

@@ -40,9 +40,11 @@ export function testProcess(stderr: string[] = []): RenderInput['process'] {
 /** Renders a template as `helm template demo . --kube-version 1.33.0 --set set=7` does. */
 export async function renderText(template: string, input: Partial<RenderInput> = {}): Promise<string> {
   const all = { ...CHART_FILES, 'templates/t.yaml': template };
+  // Helm drops a default that is null before it renders.
+  const { nothing: _, ...defaults } = readYaml(CHART_FILES['values.yaml']!) as Values;
   const rendered = await renderChart(chartAt('', all, [chartAt('charts/sub/', all, [])]), {
     process: testProcess(),
-    values: { ...(readYaml(CHART_FILES['values.yaml']!) as Values), set: 7n },
+    values: { ...defaults, set: 7n },
     release: { name: 'demo', namespace: 'default', revision: 1, isInstall: true, isUpgrade: false },
     capabilities: { kubeVersion: 'v1.33.0', apiVersions: ['v1', 'apps/v1'] },
     ...input,

@@ -1,6 +1,6 @@
 /** Helm's `toToml` and `fromToml`, after the Go library BurntSushi/toml. On an error, both return its message instead of failing. */
 import { errorMessage, readToml, type TomlValue } from '#stdlib';
-import { goFunction, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
+import { GoFloat, goFunction, goText, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
 import { toData } from '../data.ts';
 import { ofString } from './strings.ts';
 
@@ -21,7 +21,7 @@ const pairText = ([key, value]: readonly [string, unknown]): string => `${keyTex
 function inlineText(value: unknown): string {
   if (value === null) throw new TomlError('toml: cannot encode array with nil element');
   if (typeof value === 'string') return quoted(value);
-  if (typeof value === 'number') return Number.isInteger(value) ? `${BigInt(value)}.0` : String(value);
+  if (typeof value === 'number') return goText(new GoFloat(value)).replace(/^-?\d+$/, '$&.0');
   if (Array.isArray(value)) return `[${value.map(inlineText).join(', ')}]`;
   return isMap(value) ? `{${entriesOf(value).map(pairText).join(', ')}}` : String(value);
 }

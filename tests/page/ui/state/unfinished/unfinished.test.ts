@@ -87,7 +87,7 @@ async function helmInDock(): Promise<void> {
   await frame.evaluate(() => lab.ready);
   await change('touch later');
   await goBack(frame, 'That includes: touch later');
-  expect(await sh('helm list --all -q')).toBe('');
+  expect(await sh('helm list -q')).toBe('');
   await runAgain(frame, HELM);
   await expect.poll(() => sh('helm list --deployed -q')).toBe('shop');
   await untilSaved(page);
@@ -118,7 +118,7 @@ async function helmInBackground(): Promise<void> {
   await says(SCREEN).toContain('Ended when the cluster resumed: helm upgrade');
   await says(`${NOTICE} li`).toBe(`Cut off:\n${helm}\nPaste`);
   await goBack(page);
-  expect(await sh('helm list --all -q')).toBe('');
+  expect(await sh('helm list -q')).toBe('');
   await type(`${helm} &`);
   await expect.poll(() => sh('helm list --pending -q')).toBe('shop');
   await learnerIn(page).button(/^Undo/).click();

@@ -63,10 +63,11 @@ const INSTALLATION: readonly [string, string, string | RegExp][] = [
   ],
   [
     'b',
-    `which helm cilium; curl -s ${RAW}/helm/helm/main/scripts/get-helm-3 | bash; helm version --short`,
-    /^Downloading[^]*: OK\n.*\nv3.19.0/,
+    `which helm cilium; curl -s ${RAW}/helm/helm/main/scripts/get-helm-4 | bash; helm version --short`,
+    /^Downloading[^]*: OK\n.*\nv4.2.0/,
   ],
-  ['a', 'curl -s https://get.helm.sh/helm-v3.14.2-linux-amd64.tar.gz | tar xz; linux-amd64/helm version --short', /nearest[^]*v3.19.0/],
+  ['b', `curl -s ${RAW}/helm/helm/main/scripts/get-helm-3 | bash; helm version --short`, /nearest[^]*v4.2.0/],
+  ['a', 'curl -s https://get.helm.sh/helm-v3.14.2-linux-amd64.tar.gz | tar xz; linux-amd64/helm version --short', /nearest[^]*v4.2.0/],
   [
     'a',
     `url=https://packages.buildkite.com/helm-linux/helm-debian; curl -s $url/gpgkey | gpg --dearmor > /etc/helm.gpg

@@ -5,11 +5,11 @@ import { runProgram } from '../../run-program.ts';
 test.each([
   [
     'helm version',
-    'version.BuildInfo{Version:"v3.19.0", GitCommit:"3d8990f0836691f0229297773f3524598f46bda6", GitTreeState:"clean", GoVersion:"go1.24.7"}\n',
+    'version.BuildInfo{Version:"v4.2.0", GitCommit:"06468084e85c244c712834933d25ea232a4c2093", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"v1.36"}\n',
   ],
-  ['helm version --short', 'v3.19.0+g3d8990f\n'],
-  ['helm version --template {{.Version}}', 'v3.19.0'],
-])('%s prints what Helm 3.19.0 prints', async (line, stdout) => {
+  ['helm version --short', 'v4.2.0+g0646808\n'],
+  ['helm version --template {{.Version}}', 'v4.2.0'],
+])('%s prints what Helm 4.2.0 prints', async (line, stdout) => {
   expect(await runProgram(helm, line)).toEqual({ stdout, stderr: '', code: 0 });
 });
 

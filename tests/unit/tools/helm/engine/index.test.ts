@@ -1,4 +1,4 @@
-/** Helm's template engine. template-cases.json holds what Helm 3.19 rendered for each template in the chart of template-chart.ts. */
+/** Helm's template engine. template-cases.json holds what Helm 4.2 rendered for each template in the chart of template-chart.ts. */
 // @covers src/stdlib/template/format.ts
 // @covers src/tools/helm/version.ts
 import { describe, expect, it } from 'vitest';
@@ -30,7 +30,7 @@ describe('a template', () => {
   it('only logs a missing required value while it is linted', async () => {
     const stderr: string[] = [];
     expect(await renderText('a{{ required "name it" "" }}{{ fail "no" }}b', { isLint: true, process: testProcess(stderr) })).toBe('ab');
-    expect(stderr.join('')).toBe('[INFO] Missing required value: name it\n[INFO] Fail: no\n');
+    expect(stderr.join('')).toBe('level=WARN msg="missing required values" message="name it"\nlevel=INFO msg="funcMap fail" message=no\n');
   });
 
   it.each([
