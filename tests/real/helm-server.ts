@@ -82,7 +82,9 @@ export async function reportHelmServer(real: RealServer, shownPerScenario: numbe
     const actual = await labTranscript(student, name);
     isPassed &&= actual === expected;
     lines.push(
-      ...(actual === expected ? [`equal     ${name}`] : [`DIFFERENT ${name}`, ...differingLines(expected, actual).slice(0, shownPerScenario)]),
+      ...(actual === expected
+        ? [`equal     ${name}`]
+        : [`DIFFERENT ${name}`, ...differingLines(expected, actual).slice(0, shownPerScenario)]),
     );
   }).finally(() => student.lab.close());
   return { isPassed, lines };

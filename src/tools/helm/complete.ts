@@ -45,7 +45,8 @@ export function complete(process: Process, words: readonly string[]): Promise<nu
   const candidates = async (invocation: Invocation): Promise<readonly string[] | undefined> => {
     const flag = openFlag ?? inlineFlag;
     if (flag) return valueCandidates(invocation, flag);
-    if (word.startsWith('-')) return specs.filter((one) => !one.hidden && !one.deprecated && !one.unsupported).map(({ name }) => `--${name}`);
+    if (word.startsWith('-'))
+      return specs.filter((one) => !one.hidden && !one.deprecated && !one.unsupported).map(({ name }) => `--${name}`);
     if (command.commands) return command.commands.filter(({ refusal }) => !refusal).map(({ name }) => name);
     const { completes = [], argCount } = command;
     if (argCount && flags.args.length >= argCount[1]) return [];

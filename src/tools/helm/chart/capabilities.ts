@@ -48,10 +48,7 @@ function parseKubeVersion(text: string): string {
 }
 
 /** Returns Helm's built-in capabilities, with the version from --kube-version. Throws HelmError. */
-export function assumedCapabilities(
-  flags: Flags,
-  moreApiVersions: readonly string[] = [],
-): Capabilities {
+export function assumedCapabilities(flags: Flags, moreApiVersions: readonly string[] = []): Capabilities {
   const known = Object.entries(GROUP_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`));
   return {
     kubeVersion: parseKubeVersion(flags.text('kube-version') || `${HELM_VERSION.KubeClientVersion}.0`),

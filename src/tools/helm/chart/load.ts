@@ -51,8 +51,7 @@ const SPECIAL_FILES: ReadonlyMap<string, SpecialFile> = new Map(
     },
     'requirements.lock': {
       read: (data) => ({ lock: decodeLock(data) }),
-      migration:
-        'Warning: Dependency locking is handled in Chart.lock since apiVersion "v2". We recommend migrating to Chart.lock.',
+      migration: 'Warning: Dependency locking is handled in Chart.lock since apiVersion "v2". We recommend migrating to Chart.lock.',
     },
   }),
 );

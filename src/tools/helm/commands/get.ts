@@ -57,7 +57,18 @@ const printMetadata: Print = (invocation, release) => {
     `APPLY_METHOD: ${applyMethod ? APPLY_METHODS[applyMethod] : 'client-side apply (defaulted)'}`,
   ];
   const details = { ...(annotations && { annotations }), labels: sortKeys(labels), ...(dependencies.length > 0 && { dependencies }) };
-  const data = { name, chart, version, appVersion, ...details, namespace, revision, status, deployedAt, ...(applyMethod && { applyMethod }) };
+  const data = {
+    name,
+    chart,
+    version,
+    appVersion,
+    ...details,
+    namespace,
+    revision,
+    status,
+    deployedAt,
+    ...(applyMethod && { applyMethod }),
+  };
   return printOutput(invocation, data, () => `${lines.join('\n')}\n`);
 };
 

@@ -43,7 +43,9 @@ const add: HelmCommand = {
   flags: [
     ...ACCESS_FLAGS,
     TIMEOUT_FLAG,
-    defineFlag('allow-deprecated-repos', 'bool', "allow the URLs of Helm's deleted repositories", { ineffective: "the lab can't reach them" }),
+    defineFlag('allow-deprecated-repos', 'bool', "allow the URLs of Helm's deleted repositories", {
+      ineffective: "the lab can't reach them",
+    }),
     defineFlag('password-stdin', 'bool', 'read the password from standard input'),
     defineFlag('force-update', 'bool', 'replace a repository that has the same name'),
   ],

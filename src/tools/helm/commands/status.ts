@@ -57,10 +57,10 @@ async function run(invocation: Invocation): Promise<void> {
   const accept = outputFormat(invocation) === 'table' ? AS_TABLE : 'application/json';
   const release = await namedRevision(invocation);
   const resources = await getObjects(session, release, accept);
-  const { chart: _, ...json } = releaseJson(Object.keys(resources).length > 0 ? { ...release, info: { ...release.info, resources } } : release);
-  await printOutput(invocation, json, () =>
-    statusText(release, { resources: tablesText(resources) }),
+  const { chart: _, ...json } = releaseJson(
+    Object.keys(resources).length > 0 ? { ...release, info: { ...release.info, resources } } : release,
   );
+  await printOutput(invocation, json, () => statusText(release, { resources: tablesText(resources) }));
 }
 
 export const status: HelmCommand = {

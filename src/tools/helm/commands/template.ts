@@ -122,7 +122,8 @@ const INSTALL_ONLY = new Set(
 const NOTES_FLAGS = new Set(['hide-notes', 'render-subchart-notes']);
 
 function asTemplateFlag(flag: FlagSpec): FlagSpec {
-  if (NOTES_FLAGS.has(flag.name)) return { ...flag, deprecated: "this flag has no effect for 'helm template' and will be removed in Helm 5" };
+  if (NOTES_FLAGS.has(flag.name))
+    return { ...flag, deprecated: "this flag has no effect for 'helm template' and will be removed in Helm 5" };
   return INSTALL_ONLY.has(flag.name) ? { ...flag, hidden: true, ineffective: "helm template doesn't install anything" } : flag;
 }
 

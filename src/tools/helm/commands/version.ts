@@ -17,7 +17,11 @@ export const version: HelmCommand = {
   argCount: [0, 0],
   flags: [
     defineFlag('short', 'bool', 'print only the version number'),
-    defineFlag('template', 'string', 'a Go template for the output, with .Version, .GitCommit, .GitTreeState, .GoVersion and .KubeClientVersion'),
+    defineFlag(
+      'template',
+      'string',
+      'a Go template for the output, with .Version, .GitCommit, .GitTreeState, .GoVersion and .KubeClientVersion',
+    ),
   ],
   run({ flags, out }) {
     if (flags.text('template')) return out(fillTemplate(flags.text('template')));

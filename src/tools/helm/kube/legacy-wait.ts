@@ -47,7 +47,8 @@ export function pollUntilDeleted(session: Session, resources: readonly Resource[
 /** The log line and the error for a hook's Job or pod that has failed. */
 function failureOf(kind: string, live: KubeObject): { line: string; message: string } | undefined {
   const { name } = live.metadata;
-  if ((live as Pod).status?.phase === 'Failed') return { line: logLine('ERROR', 'pod failed', { pod: name }), message: `pod ${name} failed` };
+  if ((live as Pod).status?.phase === 'Failed')
+    return { line: logLine('ERROR', 'pod failed', { pod: name }), message: `pod ${name} failed` };
   const failed = kind === 'Job' ? findCondition(live as WithConditions, 'Failed') : undefined;
   const reason = failed?.reason ?? '';
   return failed && { line: logLine('ERROR', 'job failed', { job: name, reason }), message: `job ${name} failed: ${reason}` };

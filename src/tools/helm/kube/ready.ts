@@ -19,7 +19,12 @@ type Workload = Deployment | ReplicaSet | ReplicationController | DaemonSet | St
 const isObserved = ({ metadata, status }: Workload): boolean => status?.observedGeneration === metadata.generation;
 
 /** Lists the pods or ReplicaSets that match a workload's selector. */
-export async function listSelected<T>(session: Session, collection: 'pods' | 'replicasets', owner: Workload, selector: unknown): Promise<T[]> {
+export async function listSelected<T>(
+  session: Session,
+  collection: 'pods' | 'replicasets',
+  owner: Workload,
+  selector: unknown,
+): Promise<T[]> {
   const path = `${collection === 'pods' ? '/api/v1' : '/apis/apps/v1'}/namespaces/${owner.metadata.namespace}/${collection}`;
   const query = { labelSelector: formatLabelSelector(selector as LabelSelector) };
   return (await session.json<{ items: T[] }>({ method: 'GET', path, query })).items;

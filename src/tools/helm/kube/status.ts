@@ -86,9 +86,15 @@ function statefulSetStatus({ spec, status }: StatefulSet): ObjectStatus {
   const partition = updateStrategy?.rollingUpdate?.partition;
   const counts = [below('Replicas', replicas, goal), below('Ready', readyReplicas, goal), surplus(replicas, goal)];
   if (partition !== undefined)
-    return unless([...counts, below('updated', updatedReplicas, goal - partition)], `Partition rollout complete. updated: ${updatedReplicas}`);
+    return unless(
+      [...counts, below('updated', updatedReplicas, goal - partition)],
+      `Partition rollout complete. updated: ${updatedReplicas}`,
+    );
   const revisions = currentRevision !== updateRevision && 'Waiting for updated revision to match current';
-  return unless([...counts, below('current', currentReplicas, goal), revisions], `All replicas scheduled as expected. Replicas: ${replicas}`);
+  return unless(
+    [...counts, below('current', currentReplicas, goal), revisions],
+    `All replicas scheduled as expected. Replicas: ${replicas}`,
+  );
 }
 
 function daemonSetStatus({ status }: DaemonSet): ObjectStatus {
@@ -113,7 +119,9 @@ function podStatus(pod: Pod, nowMs: number): ObjectStatus {
   if (phase === 'Running') {
     if (holds(pod, 'Ready')) return current('Pod is Ready');
     const crashing = crashingContainers(pod);
-    return crashing.length > 0 ? failed(`Containers in CrashLoop state: ${crashing.join(',')}`) : inProgress('Pod is running but is not Ready');
+    return crashing.length > 0
+      ? failed(`Containers in CrashLoop state: ${crashing.join(',')}`)
+      : inProgress('Pod is running but is not Ready');
   }
   if (conditionOf(pod, 'PodScheduled')?.reason !== 'Unschedulable') return inProgress('Pod is in the Pending phase');
   const ageMs = nowMs - Date.parse(pod.metadata.creationTimestamp!);
@@ -197,6 +205,8 @@ export const failsWithItsPods = (api: ApiResource): boolean => ['apps/StatefulSe
 
 /** The status of such an object if some of its pods keep crashing, or undefined. */
 export function crashStatus(pods: readonly Pod[]): ObjectStatus | undefined {
-  const count = pods.filter((pod) => !pod.metadata.deletionTimestamp && pod.status?.phase === 'Running' && crashingContainers(pod).length > 0).length;
+  const count = pods.filter(
+    (pod) => !pod.metadata.deletionTimestamp && pod.status?.phase === 'Running' && crashingContainers(pod).length > 0,
+  ).length;
   return count > 0 ? failed(`${count} pods have failed`) : undefined;
 }

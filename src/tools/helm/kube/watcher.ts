@@ -9,7 +9,15 @@ import { HelmError } from '../command.ts';
 import { DeadlineError, isOutage, withDeadline } from './abort.ts';
 import { listSelected } from './ready.ts';
 import { getLive, type Resource } from './resources.ts';
-import { crashStatus, failsWithItsPods, readHookStatus, readStatus, readStatusWithJobs, type ObjectStatus, type StatusReader } from './status.ts';
+import {
+  crashStatus,
+  failsWithItsPods,
+  readHookStatus,
+  readStatus,
+  readStatusWithJobs,
+  type ObjectStatus,
+  type StatusReader,
+} from './status.ts';
 
 /** The longest time between two readings of all objects. */
 const READ_EVERY_MS = 2_000;
@@ -82,7 +90,8 @@ async function watchUntil(goal: Goal, session: Session, resources: readonly Reso
   if (lines.length + timeout.length > 0) throw new HelmError([...lines, ...timeout].join('\n'));
 }
 
-const isPausedDeployment = ({ api, object }: Resource): boolean => api.kind === 'Deployment' && (object as Deployment).spec?.paused === true;
+const isPausedDeployment = ({ api, object }: Resource): boolean =>
+  api.kind === 'Deployment' && (object as Deployment).spec?.paused === true;
 
 export function watchUntilReady(session: Session, resources: readonly Resource[], timeoutMs: number, checksJobs: boolean): Promise<void> {
   const awaited = resources.filter((resource) => !isPausedDeployment(resource));

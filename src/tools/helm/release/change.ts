@@ -20,9 +20,7 @@ export type Change = Rollout & { readonly operation: 'install' | 'upgrade' };
 type Undo = (session: Session, name: string, options: ApplyOptions, original: string) => Promise<unknown>;
 
 const undoInstall: Undo = (session, name, options, original) =>
-  withContext(`an error occurred while uninstalling the release. ${original}`, () =>
-    uninstallRelease(session, name, options),
-  );
+  withContext(`an error occurred while uninstalling the release. ${original}`, () => uninstallRelease(session, name, options));
 
 const undoUpgrade: Undo = async (session, name, options, original) => {
   const during = <T>(activity: string, task: () => Promise<T>): Promise<T> =>
@@ -76,7 +74,8 @@ export async function applyChange(invocation: Invocation, change: Change): Promi
   const failure = await rollOut(untilInterrupted, change);
   if (!failure) return;
   const { subject, undo, undone } = OPERATIONS[operation];
-  if (operation === 'upgrade') await session.err(logLine('WARN', 'upgrade failed', { name: release.name, error: messageOf(failure.error) }));
+  if (operation === 'upgrade')
+    await session.err(logLine('WARN', 'upgrade failed', { name: release.name, error: messageOf(failure.error) }));
   await recordStatus(session, release, 'failed', `${subject} "${release.name}" failed: ${messageOf(failure.error)}`);
   if (operation === 'upgrade' && options.cleansUp && !(failure.error instanceof CanceledError)) await cleanUp(session, operation, failure);
   if (!options.rollsBackOnFailure) throw failure.error;

@@ -43,7 +43,12 @@ const hideSecret = (one: Manifest): Manifest =>
 export async function renderRevision(
   invocation: Invocation,
   { name, chart, config }: Request,
-  { version, labels, apply_method, current }: Required<Pick<Release, 'version' | 'labels' | 'apply_method'>> & { readonly current?: Release },
+  {
+    version,
+    labels,
+    apply_method,
+    current,
+  }: Required<Pick<Release, 'version' | 'labels' | 'apply_method'>> & { readonly current?: Release },
 ): Promise<Release> {
   const { process, flags, namespace } = invocation;
   const isClientOnly = dryRunMode(invocation) === 'client';

@@ -62,9 +62,9 @@ class HookRun {
     await recordRevision(session, this.release);
     // As in Helm, the hooks of an uninstallation always use server-side apply.
     const isServerSide = this.release.apply_method === 'ssa' || event === 'pre-delete' || event === 'post-delete';
-    this.created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () => createResources(session, resources, { isServerSide })).catch(
-      (error: unknown) => this.fail(error),
-    );
+    this.created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () =>
+      createResources(session, resources, { isServerSide }),
+    ).catch((error: unknown) => this.fail(error));
   }
 
   finished(): Promise<void> {

@@ -44,7 +44,13 @@ async function runStage(session: Session, stage: Stage, rollout: Rollout, create
   const { operation, release, options, targets } = rollout;
   if (stage === 'write') await rollout.write(session, created);
   else if (stage !== 'wait') await runHooks(session, release, `${stage}-${operation}`, options);
-  else await WAITERS[options.waitStrategy].untilReady(session, targets.filter(({ object }) => object.metadata.name), options.timeoutMs, options.waitsForJobs);
+  else
+    await WAITERS[options.waitStrategy].untilReady(
+      session,
+      targets.filter(({ object }) => object.metadata.name),
+      options.timeoutMs,
+      options.waitsForJobs,
+    );
 }
 
 /** Runs the stages in order. Returns how far it got if one fails, and otherwise undefined. */

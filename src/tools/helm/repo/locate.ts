@@ -82,7 +82,7 @@ async function findSource(invocation: Invocation, reference: string): Promise<So
 }
 
 /** Downloads the archive of a chart that isn't on disk. */
-export async function downdetectChart(invocation: Invocation, reference: string): Promise<{ fileName: string; archive: Uint8Array }> {
+export async function downloadChart(invocation: Invocation, reference: string): Promise<{ fileName: string; archive: Uint8Array }> {
   const { url, access } = await findSource(invocation, reference);
   const archive = await download(invocation.process, url, access);
   return { fileName: baseName(new URL(url).pathname), archive };
@@ -93,7 +93,7 @@ export async function locateChart(invocation: Invocation, reference: string): Pr
   const { process, flags } = invocation;
   if (!kindOf(process, reference)) {
     if (/^[./]/.test(reference)) throw new HelmError(`path "${reference}" not found`);
-    return detectArchive(process, (await downdetectChart(invocation, reference)).archive);
+    return detectArchive(process, (await downloadChart(invocation, reference)).archive);
   }
   if (flags.text('repo')) await invocation.err(`WARNING: using the local chart "${reference}" and ignoring --repo\n`);
   const chart = await detectChart(process, reference);

@@ -87,8 +87,11 @@ describe('helm', () => {
     expect(await errorOf(line)).toBe('Error: context deadline exceeded\n');
   });
 
-  it("stops waiting for a StatefulSet whose pod keeps crashing", async () => {
-    const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'busybox:1.36', command: ['false'], readinessProbe: { tcpSocket: { port: 80 } } }] } };
+  it('stops waiting for a StatefulSet whose pod keeps crashing', async () => {
+    const template = {
+      metadata: { labels: { app: 'web' } },
+      spec: { containers: [{ name: 'web', image: 'busybox:1.36', command: ['false'], readinessProbe: { tcpSocket: { port: 80 } } }] },
+    };
     const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: { ...podTemplate(80), template } };
     expect(await errorOf(installing('crash', set, '--wait'))).toBe(
       'Error: resource StatefulSet/crash/db not ready. status: Failed, message: 1 pods have failed\n',
@@ -104,7 +107,9 @@ describe('helm', () => {
   });
 
   it("doesn't delete other objects in place of one without a name", async () => {
-    await student.sh(installing('nameless', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'a-' } }, '--server-side=false'));
+    await student.sh(
+      installing('nameless', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: 'a-' } }, '--server-side=false'),
+    );
     await student.sh('kubectl create configmap mine -n nameless');
     expect(await errorOf('helm uninstall nameless -n nameless')).toContain('resource name may not be empty');
     expect(await student.sh('kubectl get configmap mine -n nameless -o name')).toBe('configmap/mine\n');
@@ -128,7 +133,9 @@ describe('helm', () => {
     it("has no deployed revision if a rollback couldn't change an object", async () => {
       await student.sh(installing('fixed', configMap({ data: { a: '1' } }), ''));
       await student.sh(installing('fixed', configMap({ data: { a: '2' }, immutable: true }), ''));
-      expect(await errorOf('helm rollback fixed -n fixed --cleanup-on-fail')).toMatch(/^Error: server-side apply failed for object fixed\/extra .*immutable/m);
+      expect(await errorOf('helm rollback fixed -n fixed --cleanup-on-fail')).toMatch(
+        /^Error: server-side apply failed for object fixed\/extra .*immutable/m,
+      );
       expect(await historyOf('fixed')).toEqual([
         'superseded: Install complete',
         'superseded: Upgrade complete',

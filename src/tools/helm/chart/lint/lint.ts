@@ -40,9 +40,11 @@ async function openSource(process: Process, path: string): Promise<Source> {
   const files = await readArchive(process, bytes).catch((error: unknown) => {
     throw wrapError('unable to extract tarball', error);
   });
-  return { read: (name) => files.find((file) => file.name === name)?.data,
- hasDirectory: (name) => files.some((file) => file.name.startsWith(`${name}/`)),
- load: () => loadFiles(process, files) };
+  return {
+    read: (name) => files.find((file) => file.name === name)?.data,
+    hasDirectory: (name) => files.some((file) => file.name.startsWith(`${name}/`)),
+    load: () => loadFiles(process, files),
+  };
 }
 
 async function lintValues(source: Source, { process, config, skipSchema }: LintOptions): Promise<Finding[]> {
@@ -67,7 +69,9 @@ function lintDependencies(chart: Chart, directory: string): Finding[] {
 }
 
 const missingTemplates = (source: Source): Finding[] =>
-  source.read('templates') ? finding('ERROR', 'templates/', 'not a directory') : finding('WARNING', 'templates/', 'directory does not exist');
+  source.read('templates')
+    ? finding('ERROR', 'templates/', 'not a directory')
+    : finding('WARNING', 'templates/', 'directory does not exist');
 
 /** Returns what is wrong with the chart at a path. Throws HelmError if there is nothing that looks like a chart. */
 export async function lintChart(path: string, options: LintOptions): Promise<Finding[]> {
