@@ -178,11 +178,9 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
   },
   etcdctl: {
     general: {
-      bool: `auto-compact auto-defrag cluster count-only debug detail from-key help,h hex ignore-lease
-    ignore-value insecure-discovery insecure-skip-tls-verify insecure-transport interactive,i keys
-    keys-only learner listen,l no-password once physical prefix prev-kv print-value-only progress-notify
-    range`,
-      string: `discovery-srv,d write-out,w`,
+      bool: `auto-compact auto-defrag cluster count-only detail from-key help,h ignore-lease ignore-value
+    interactive,i keys keys-only learner listen,l no-password once physical prefix prev-kv
+    print-value-only progress-notify range`,
     },
     after: { check: { string: `prefix` } },
   },
@@ -199,22 +197,24 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
   head: { general: { bool: `quiet,q silent verbose,v zero-terminated,z`, string: `bytes,c lines,n` } },
   helm: {
     general: {
-      bool: `all,a all-namespaces,A atomic cleanup-on-fail create-namespace debug dependency-update deployed
-    devel disable-openapi-validation dry-run enable-dns fail-on-no-result fail-on-repo-update-fail
-    failed force force-conflicts force-replace force-update generate-name,g help,h hide-notes
-    hide-secret ignore-not-found include-crds insecure-skip-tls-verify install,i is-upgrade json
-    keep-history kube-insecure-skip-tls-verify logs no-headers no-hooks pass-credentials password-stdin
-    pending plain-http prov quiet release-name render-subchart-notes replace reset-then-reuse-values
-    reset-values reuse-values reverse,r rollback-on-failure server-side short,q show-desc show-resources
-    sign skip-crds skip-refresh skip-schema-validation skip-tests strict superseded take-ownership
-    uninstalled uninstalling untar validate verify wait wait-for-jobs with-subcharts`,
+      bool: `all,a all-namespaces,A allow-deprecated-repos cleanup-on-fail create-namespace debug
+    dependency-update deployed devel disable-openapi-validation dry-run enable-dns fail-on-no-result
+    failed force-conflicts force-replace force-update generate-name,g help,h hide-notes hide-secret
+    ignore-not-found include-crds insecure-skip-tls-verify install,i is-upgrade json keep-history
+    kube-insecure-skip-tls-verify logs no-headers no-hooks pass-credentials password-stdin pending
+    plain-http prov quiet release-name render-subchart-notes replace reset-then-reuse-values
+    reset-values reuse-values reverse,r rollback-on-failure server-side short,q sign skip-crds
+    skip-refresh skip-schema-validation skip-tests strict superseded take-ownership uninstalled
+    uninstalling untar verify wait wait-for-jobs with-subcharts`,
       string: `destination,d labels,l max,m namespace,n output,o show-only,s starter,p values,f`,
     },
     after: {
       list: { bool: `date,d`, string: `filter,f selector,l` },
       package: { bool: `dependency-update,u` },
+      rollback: { string: `server-side` },
       search: { bool: `regexp,r versions,l` },
       template: { string: `api-versions,a` },
+      upgrade: { string: `server-side` },
     },
   },
   journalctl: {
@@ -251,7 +251,7 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
     openapi-patch output-patch output-watch-events overwrite prefix previous,p privileged prune quiet,q
     raw recursive,R remove-extra-permissions remove-extra-subjects replace resolve rm same-node
     save-config server-print server-side set-raw-bytes share-processes show-capacity show-events
-    show-kind show-labels show-managed-fields show-swap stdin,i sum timestamps tty,t
+    show-kind show-labels show-managed-fields show-secrets show-swap stdin,i sum timestamps tty,t
     use-protocol-buffers wait warnings-as-errors watch,w watch-only windows-line-endings`,
       string: `container,c env,e filename,f kustomize,k label-columns,L namespace,n output,o replicas,r selector,l
     server,s unix-socket,u v,v www-prefix,P`,
@@ -267,7 +267,7 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
       proxy: { string: `port,p www,w` },
       patch: { string: `patch,p` },
       replace: { string: `raw` },
-      alpha: { string: `command` },
+      kuberc: { string: `command` },
     },
   },
   systemctl: {
