@@ -148,6 +148,20 @@ function ignoredSet(write: FieldWrite): FieldSet {
   return setOf((write.resetFields ?? []).map((path) => path.map((name) => `f:${name}`)));
 }
 
+const isFieldsV1 = (fields: unknown): boolean =>
+  typeof fields === 'object' &&
+  fields !== null &&
+  Object.entries(fields).every(([key, inner]) => (key === '.' || key[1] === ':') && isFieldsV1(inner));
+
+const isValidEntry = ({ operation, apiVersion, fieldsType, fieldsV1 }: ManagedFieldsEntry): boolean =>
+  (operation === 'Apply' || operation === 'Update') && Boolean(apiVersion) && fieldsType === 'FieldsV1' && isFieldsV1(fieldsV1);
+
+/** An update of the main resource may bring its own entries, which is how a client hands fields to another manager. */
+function startingEntries(live: KubeObject | undefined, updated: KubeObject, { subresource }: FieldWrite): readonly ManagedFieldsEntry[] {
+  const [stored = [], sent] = [live?.metadata.managedFields, updated.metadata.managedFields];
+  return live && !subresource && sent && sent !== stored && sent.every(isValidEntry) ? sent : stored;
+}
+
 /** Updates `updated.metadata.managedFields` in place after a create or an update. `live` is undefined for a create. */
 export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, schema: FieldSchema, write: FieldWrite): void {
   const isReset =
@@ -158,7 +172,7 @@ export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, 
   const written = unionOf(comparison.added, comparison.modified);
   const ignored = ignoredSet(write);
   const touched = recursiveDifferenceOf(differenceOf(written, systemOwned), ignored);
-  const known = isReset ? [] : [...(live?.metadata.managedFields ?? [])];
+  const known = isReset ? [] : [...startingEntries(live, updated, write)];
   const lost = known.length > 0 ? recursiveDifferenceOf(unionOf(written, comparison.removed), ignored) : touched;
   let mine: ManagedFieldsEntry | undefined;
   if (!isEmptySet(touched)) {

@@ -13,7 +13,8 @@ const EXCLUSIVE_PAIRS = [
 
 /** Prints the notices for flags that are deprecated or have no effect. Throws for a flag that can't be used. */
 export async function checkFlags({ stderr }: Process, flags: Flags, specs: readonly FlagSpec[]): Promise<void> {
-  const notices = waitFlagNotice(flags) + deprecationNotices(flags, specs);
+  const inTypedOrder = flags.entries.flatMap(([name]) => specs.filter((spec) => spec.name === name));
+  const notices = waitFlagNotice(flags) + deprecationNotices(flags, inTypedOrder);
   if (notices) await stderr.write(notices);
   const pair = EXCLUSIVE_PAIRS.find((names) => names.every((name) => flags.given(name)));
   if (pair)

@@ -22,7 +22,7 @@ const DEPENDENCIES: GoType = {
   },
 };
 
-const METADATA: GoType = {
+const METADATA: Extract<GoType, { fields: unknown }> = {
   name: 'v2.Metadata',
   fields: {
     name: 'string',
@@ -129,4 +129,10 @@ export function checkMetadata(unchecked: UncheckedMetadata): ChartMetadata {
   const metadata = sanitized as ChartMetadata;
   const maintainers = (metadata.maintainers ?? []).map(omitEmpty);
   return omitEmpty({ ...metadata, maintainers, dependencies: checkDependencies(sanitized.dependencies ?? []) });
+}
+
+/** Returns the metadata with its fields in the order in which Go encodes them. */
+export function inFieldOrder(metadata: ChartMetadata): object {
+  const order = Object.keys(METADATA.fields);
+  return Object.fromEntries(Object.entries(metadata).sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
 }

@@ -2,6 +2,7 @@
 import { sortKeys } from '#kubectl';
 import { encodeBase64 } from '#stdlib';
 import type { Chart, ChartFile, ChartLock, ChartMetadata, Values } from '../chart/chart.ts';
+import { inFieldOrder } from '../chart/metadata.ts';
 import type { Hook } from '../chart/prepare.ts';
 import { coalesceValues } from '../values/coalesce.ts';
 
@@ -86,7 +87,7 @@ export function releaseJson({ name, info, chart, config, manifest, hooks, versio
   return {
     name,
     info: withoutEmpty({ first_deployed, last_deployed, deleted, description, status, notes, resources }),
-    chart: { metadata, lock, templates, values, schema, schemamodtime, files },
+    chart: { metadata: inFieldOrder(metadata), lock, templates, values, schema, schemamodtime, files },
     ...(Object.keys(config).length > 0 && { config: sortKeys(config) }),
     ...(manifest && { manifest }),
     ...(hooks.length > 0 && { hooks: hooks.map(hookJson) }),
