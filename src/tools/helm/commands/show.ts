@@ -12,7 +12,10 @@ const metadataText = ({ metadata }: Chart): string => `${writeYaml(metadata)}\n`
 const valuesText = ({ raw }: Chart): string => textOf(raw.filter(({ name }) => name === 'values.yaml'));
 const readmeText = ({ files }: Chart): string => textOf(files.filter(({ name }) => /^readme(?:\.md|\.txt)?$/i.test(name)).slice(0, 1));
 const crdsText = ({ files, dependencies }: Chart): string =>
-  textOf(files.filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name))) + dependencies.map(crdsText).join('');
+  files
+    .filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name))
+    .map((file) => textOf([file]).replace(/^(?!---)/, '---\n'))
+    .join('') + dependencies.map(crdsText).join('');
 
 function allText(chart: Chart): string {
   const parts = [metadataText(chart), valuesText(chart), readmeText(chart), crdsText(chart).replace(/^---\n/, '')];
