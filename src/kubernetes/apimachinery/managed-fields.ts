@@ -1,5 +1,6 @@
 // Tracks field ownership (KEP-555) by updating metadata.managedFields after updates and server-side applies. There is one entry per
 // manager, operation, apiVersion and subresource. Unchanged field sets aren't encoded again.
+import { deepEqual } from './equality.ts';
 import { quoteGo } from '#stdlib';
 import type { FieldSchema } from './field-schema.ts';
 import {
@@ -159,7 +160,7 @@ const isValidEntry = ({ operation, apiVersion, fieldsType, fieldsV1 }: ManagedFi
 /** An update of the main resource may bring its own entries, which is how a client hands fields to another manager. */
 function startingEntries(live: KubeObject | undefined, updated: KubeObject, { subresource }: FieldWrite): readonly ManagedFieldsEntry[] {
   const [stored = [], sent] = [live?.metadata.managedFields, updated.metadata.managedFields];
-  return live && !subresource && sent && sent !== stored && sent.every(isValidEntry) ? sent : stored;
+  return live && !subresource && sent && !deepEqual(sent, stored) && sent.every(isValidEntry) ? sent : stored;
 }
 
 /** Updates `updated.metadata.managedFields` in place after a create or an update. `live` is undefined for a create. */
