@@ -6,9 +6,9 @@ import type { ChartLock, ChartMetadata, Dependency, Values } from './chart.ts';
 import { decodeYaml, STRING_LIST, STRING_MAP, type GoType } from './decode.ts';
 
 const DEPENDENCIES: GoType = {
-  name: '[]*chart.Dependency',
+  name: '[]*v2.Dependency',
   items: {
-    name: 'chart.Dependency',
+    name: 'v2.Dependency',
     fields: {
       name: 'string',
       version: 'string',
@@ -22,8 +22,8 @@ const DEPENDENCIES: GoType = {
   },
 };
 
-const METADATA: GoType = {
-  name: 'chart.Metadata',
+const METADATA: Extract<GoType, { fields: unknown }> = {
+  name: 'v2.Metadata',
   fields: {
     name: 'string',
     home: 'string',
@@ -32,8 +32,8 @@ const METADATA: GoType = {
     description: 'string',
     keywords: STRING_LIST,
     maintainers: {
-      name: '[]*chart.Maintainer',
-      items: { name: 'chart.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
+      name: '[]*v2.Maintainer',
+      items: { name: 'v2.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
     },
     icon: 'string',
     apiVersion: 'string',
@@ -48,7 +48,7 @@ const METADATA: GoType = {
   },
 };
 
-const LOCK: GoType = { name: 'chart.Lock', fields: { generated: 'string', digest: 'string', dependencies: DEPENDENCIES } };
+const LOCK: GoType = { name: 'v2.Lock', fields: { generated: 'string', digest: 'string', dependencies: DEPENDENCIES } };
 
 /** Chart.yaml before it is validated. */
 export type UncheckedMetadata = Partial<Omit<ChartMetadata, 'maintainers' | 'dependencies'>> & {
@@ -63,7 +63,8 @@ const omitEmpty = <Fields extends object>(fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value))) as Fields;
 
 /** Reads Chart.yaml or requirements.yaml. Throws HelmError. */
-export const decodeMetadata = (content: Uint8Array): UncheckedMetadata => omitEmpty(decodeYaml(content, METADATA) ?? {});
+export const decodeMetadata = (content: Uint8Array, isStrict = false): UncheckedMetadata =>
+  omitEmpty(decodeYaml(content, METADATA, isStrict) ?? {});
 
 const completeDependency = (dependency: Partial<Dependency>): Dependency => ({ name: '', repository: '', ...omitEmpty(dependency) });
 
@@ -105,7 +106,7 @@ function checkDependencies(entries: readonly (Partial<Dependency> | null)[]): De
 /** The fields that every chart needs, each with a test of its value. */
 const REQUIRED_FIELDS = {
   apiVersion: () => true,
-  // Also reject `.` and `..`, unlike Helm 3.19. Unpacking a chart with such a name would write outside its directory.
+  // Unpacking a chart with such a name would write outside its directory.
   name: (name: string) => !/\/|^\.\.?$/.test(name),
   version: (version: string) => Boolean(parseVersion(version)),
 };
@@ -128,4 +129,10 @@ export function checkMetadata(unchecked: UncheckedMetadata): ChartMetadata {
   const metadata = sanitized as ChartMetadata;
   const maintainers = (metadata.maintainers ?? []).map(omitEmpty);
   return omitEmpty({ ...metadata, maintainers, dependencies: checkDependencies(sanitized.dependencies ?? []) });
+}
+
+/** Returns the metadata with its fields in the order in which Go encodes them. */
+export function inFieldOrder(metadata: ChartMetadata): object {
+  const order = Object.keys(METADATA.fields);
+  return Object.fromEntries(Object.entries(metadata).sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
 }

@@ -92,7 +92,11 @@ export async function buildResources(session: Session, manifest: string): Promis
 export const resourceKey = ({ api, object: { metadata } }: Resource): string =>
   [api.group, api.kind, metadata.namespace, metadata.name].join('/');
 
-export const objectPath = ({ api, object: { metadata } }: Resource): string => pathOf(api, metadata.namespace, metadata.name);
+/** Throws HelmError for an object without a name, whose path would stand for all objects of its kind. */
+export function objectPath({ api, object: { metadata } }: Resource): string {
+  if (!metadata.name) throw new HelmError('resource name may not be empty');
+  return pathOf(api, metadata.namespace, metadata.name);
+}
 
 /** Returns the object as the cluster has it now, or undefined if it doesn't exist. */
 export async function getLive(session: Session, resource: Resource): Promise<KubeObject | undefined> {

@@ -1,6 +1,6 @@
 /** Helm's `toToml` and `fromToml`, after the Go library BurntSushi/toml. On an error, both return its message instead of failing. */
 import { errorMessage, readToml, type TomlValue } from '#stdlib';
-import { goFunction, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
+import { GoFloat, goFunction, goText, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
 import { toData } from '../data.ts';
 import { ofString } from './strings.ts';
 
@@ -21,7 +21,7 @@ const pairText = ([key, value]: readonly [string, unknown]): string => `${keyTex
 function inlineText(value: unknown): string {
   if (value === null) throw new TomlError('toml: cannot encode array with nil element');
   if (typeof value === 'string') return quoted(value);
-  if (typeof value === 'number') return Number.isInteger(value) ? `${BigInt(value)}.0` : String(value);
+  if (typeof value === 'number') return goText(new GoFloat(value)).replace(/^-?\d+$/, '$&.0');
   if (Array.isArray(value)) return `[${value.map(inlineText).join(', ')}]`;
   return isMap(value) ? `{${entriesOf(value).map(pairText).join(', ')}}` : String(value);
 }
@@ -36,12 +36,17 @@ function tableLines(table: GoMap, path: readonly string[]): string[] {
   });
 }
 
-function toToml(value: unknown): string {
+function mustToToml(value: unknown): string {
   const data = toData(value);
   if (data === null) return '';
+  if (isMap(data)) return [...tableLines(data, []), ''].join('\n').replace(/^\n/, '');
+  if (isTable(data)) throw new TomlError('toml: top-level values must be Go maps or structs');
+  return inlineText(data);
+}
+
+function toToml(value: unknown): string {
   try {
-    if (!isMap(data)) return isTable(data) ? 'toml: top-level values must be Go maps or structs' : inlineText(data);
-    return [...tableLines(data, []), ''].join('\n').replace(/^\n/, '');
+    return mustToToml(value);
   } catch (error) {
     if (error instanceof TomlError) return error.message;
     throw error;
@@ -63,5 +68,6 @@ function fromToml(text: string): unknown {
 
 export const TOML_FUNCTIONS: GoFunctions = {
   toToml: goFunction(['any'], toToml),
+  mustToToml: goFunction(['any'], mustToToml),
   fromToml: ofString(fromToml),
 };
