@@ -5,7 +5,7 @@
  * --simulated  the same as `tabernetes lab --simulated`, which needs no build and no browser
  * --open       open the lab in your browser
  * --port N     where to listen (default: 5173, or the next free one)
- * --query Q    the address's parameters, for example '?kubernetesVersion=1.35&workers=2'
+ * --query Q    the address's parameters, for example '?kubernetesVersion=1.37&workers=2'
  * --folder F   a built lab to serve as it is (default: dist, built anew when it is out of date)
  * --verbose    what the page's console says, on standard error
  *

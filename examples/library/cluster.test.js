@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { createLab } from 'tabernetes/simulated';
 
 test('a pod moves when its machine loses power', async () => {
-  const lab = await createLab({ kubernetesVersion: '1.35', workers: 2 });
+  const lab = await createLab({ kubernetesVersion: '1.37', workers: 2 });
   await lab.ready;
   const nodeOfPod = async () => (await lab.run("kubectl get endpoints web -o jsonpath='{.subsets[0].addresses[0].nodeName}'")).stdout;
 

@@ -19,7 +19,7 @@ async function runLine(lab: Lab): Promise<void> {
 }
 
 async function start(): Promise<void> {
-  const lab = await createLab({ kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+  const lab = await createLab({ kubernetesVersion: '1.37', controlPlanes: 1, workers: 1 });
   await lab.ready;
   form.addEventListener('submit', (event) => {
     event.preventDefault();

@@ -10,7 +10,7 @@ const website = (replicas) =>
   JSON.stringify({ apiVersion: 'example.com/v1', kind: 'Website', metadata: { name: 'shop' }, spec: { replicas } });
 
 test('the operator keeps working when the etcd leader loses power', { timeout: 180_000 }, async () => {
-  const lab = await createLab({ kubernetesVersion: '1.35', topology: 'external', etcdMembers: 3 }, { realDate: true });
+  const lab = await createLab({ kubernetesVersion: '1.37', topology: 'external', etcdMembers: 3 }, { realDate: true });
   onTestFinished(() => lab.close());
   async function kubectl(args, stdin) {
     const { stdout, stderr, exitCode } = await lab.run(`kubectl ${args}`, { stdin });

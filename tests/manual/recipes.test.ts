@@ -14,7 +14,7 @@ describe.each(['README.md', ...readdirSync('docs/learn').map((name) => `docs/lea
 });
 
 describe('the player', () => {
-  const SMALL = '?controlPlanes=1&workers=1&kubernetesVersion=1.35';
+  const SMALL = '?controlPlanes=1&workers=1';
   const play = (markdown: string) => playRecipe(recipesIn(markdown)[0]!);
 
   test('notices a failed command, wrong output and a missing effect', async () => {

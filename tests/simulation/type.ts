@@ -1,7 +1,7 @@
 /**
  * Types lines into the workstation of a simulated cluster and prints what they print: the quickest look at what a change does.
  *
- *   node scripts/run.mjs tests/simulation/type.ts [--control-planes 1] [--workers 2] [--etcd 0] [--hosts a,b] [--version 1.35]
+ *   node scripts/run.mjs tests/simulation/type.ts [--control-planes 1] [--workers 2] [--etcd 0] [--hosts a,b] [--version 1.37]
  *     [--profile killercoda] [--seed text] [--terminal] < lines
  *
  * Each line of standard input is typed and waited for, at most a minute of lab time; `-- 10 s` lets lab time pass; `-- off NAME` and `-- on NAME`
