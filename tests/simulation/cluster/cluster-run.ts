@@ -42,7 +42,7 @@ const QUOTA_SECRETS = 4;
 const QUOTA_ROUND_MS = 2_000;
 
 /** Small snapshots of etcd, so that they are made and sent within a short life. */
-export const SMALL_ETCD_SNAPSHOTS = { etcd: { 'snapshot-count': '150', 'experimental-snapshot-catchup-entries': '50' } };
+export const SMALL_ETCD_SNAPSHOTS = { etcd: { 'snapshot-count': '150', 'snapshot-catchup-entries': '50' } };
 
 /** A restore replaces the writer's records. Each write is noted in those that were current when it was sent. */
 export interface Writer {

@@ -272,7 +272,7 @@ async function judge(
 /** Runs a seed of `rounds` faults. Rejects with BrokenPromise, or with what did not happen in time. */
 export async function runEtcd(seed: string, rounds = 12): Promise<EtcdReport> {
   const size = seed.length % 4 === 0 ? 5 : 3;
-  const cluster = await createEtcdCluster(size, seed, ['--snapshot-count=40', '--experimental-snapshot-catchup-entries=10']);
+  const cluster = await createEtcdCluster(size, seed, ['--snapshot-count=40', '--snapshot-catchup-entries=10']);
   const { simulation } = cluster;
   const trace = simulation.startTrace();
   const members = Array.from({ length: size }, (_, at) => at + 1);

@@ -94,7 +94,7 @@ const etcdFlags = [
   `--peer-trusted-ca-file=${pki}/etcd/ca.crt`,
   '--peer-client-cert-auth=true',
   '--snapshot-count=10000',
-  '--experimental-watch-progress-notify-interval=5s',
+  '--watch-progress-notify-interval=5s',
 ];
 const apiserverFlags = [
   '--advertise-address=10.0.0.11',

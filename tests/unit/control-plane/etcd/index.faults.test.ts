@@ -119,7 +119,7 @@ function healAll({ simulation }: EtcdCluster): void {
 
 /** Members lose power, freeze, have slow disks and are cut off at random, while clients write; then all is healed and everything acknowledged must be there. */
 async function ordeal(seed: string, rounds: number): Promise<{ acknowledged: number; operations: number; powerCuts: number }> {
-  const cluster = await createEtcdCluster(3, seed, ['--snapshot-count=40', '--experimental-snapshot-catchup-entries=10']);
+  const cluster = await createEtcdCluster(3, seed, ['--snapshot-count=40', '--snapshot-catchup-entries=10']);
   const { simulation } = cluster;
   const random = simulation.random.fork('ordeal');
   await cluster.leader();

@@ -71,7 +71,7 @@ describe('a cluster of three members', () => {
   });
 
   it('brings a member that was away for long up to date by a snapshot', async () => {
-    const cluster = await createEtcdCluster(3, 'snapshot', ['--snapshot-count=50', '--experimental-snapshot-catchup-entries=20']);
+    const cluster = await createEtcdCluster(3, 'snapshot', ['--snapshot-count=50', '--snapshot-catchup-entries=20']);
     const leader = await cluster.leader();
     const away = [1, 2, 3].find((at) => at !== leader)!;
     await putMany(cluster, [leader], 0, 5);

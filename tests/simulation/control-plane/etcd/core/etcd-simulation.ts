@@ -51,8 +51,8 @@ function found(seed: string): { readonly cluster: Cluster; readonly isTight: boo
   const isTight = random.next() < 0.15;
   const flags = [
     `--snapshot-count=${random.next() < 0.7 ? 4 + random.below(24) : 5_000}`,
-    `--experimental-snapshot-catchup-entries=${random.below(12)}`,
-    `--experimental-watch-progress-notify-interval=${random.next() < 0.5 ? '2s' : '10m'}`,
+    `--snapshot-catchup-entries=${random.below(12)}`,
+    `--watch-progress-notify-interval=${random.next() < 0.5 ? '2s' : '10m'}`,
     `--pre-vote=${random.next() < 0.8}`,
     `--quota-backend-bytes=${isTight ? TIGHT_QUOTA_BYTES : 0}`,
   ];

@@ -41,7 +41,7 @@ describe('authentication of a cluster', () => {
   });
 
   it('travels in the snapshot that a member gets which was away for long', async () => {
-    const cluster = await createEtcdCluster(3, 'auth snapshot', ['--snapshot-count=20', '--experimental-snapshot-catchup-entries=5']);
+    const cluster = await createEtcdCluster(3, 'auth snapshot', ['--snapshot-count=20', '--snapshot-catchup-entries=5']);
     const leader = await cluster.leader();
     const away = [1, 2, 3].find((at) => at !== leader && at !== 1)!;
     cluster.simulation.powerOff(memberName(away));

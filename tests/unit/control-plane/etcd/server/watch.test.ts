@@ -85,7 +85,7 @@ describe('a watch', () => {
   });
 
   it('marks progress after everything before it, on request and by itself', async () => {
-    const cluster = await createEtcdCluster(1, 'progress', ['--experimental-watch-progress-notify-interval=5s']);
+    const cluster = await createEtcdCluster(1, 'progress', ['--watch-progress-notify-interval=5s']);
     const client = cluster.client(1);
     const watch = await open(cluster, { key: 'a', progressNotify: true });
     await cluster.settle(client.put({ key: 'b', value: 'elsewhere' }));
@@ -149,7 +149,7 @@ describe('a watch', () => {
   });
 
   it('keeps every promise at every member while leaders are lost, members sleep and get snapshots', async () => {
-    const cluster = await createEtcdCluster(3, 'watch promises', ['--snapshot-count=60', '--experimental-snapshot-catchup-entries=10']);
+    const cluster = await createEtcdCluster(3, 'watch promises', ['--snapshot-count=60', '--snapshot-catchup-entries=10']);
     const { simulation } = cluster;
     await cluster.leader();
     const random = simulation.random.fork('workload');
