@@ -12,7 +12,7 @@ test('a cluster from the shared folder has the same history as the original, wit
   const folder = mkdtempSync(join(tmpdir(), 'tabernetes-clusters-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   async function traceWith(source: PreparedClusterCache): Promise<string> {
-    const spec = { controlPlanes: 1, workers: 0, kubernetesVersion: '1.35' };
+    const spec = { controlPlanes: 1, workers: 0 };
     const { lab, settle, simulation } = await simulatedLab('shared', spec, undefined, { prepared: sharedThrough(folder, source) });
     const trace = simulation.startTrace();
     await settle(lab.ready);

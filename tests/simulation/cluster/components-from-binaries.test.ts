@@ -2,6 +2,7 @@
 // @covers src/cluster/shells
 // @covers src/kubernetes/client/web-token.ts
 import { beforeAll, expect, test } from 'vitest';
+import { VERSION } from '../../current-release.ts';
 import { travelerAt } from '../lab/snapshots/resumed.ts';
 import { bootedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';
@@ -17,7 +18,7 @@ beforeAll(async () => {
   student = await bootedCluster('binaries', { controlPlanes: 0, workers: 0, hosts: ['solo'] });
   await run('apt-get update && apt-get install -y etcd-server containerd curl');
   for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kubectl'])
-    await run(`cd /usr/local/bin && curl -sLO https://dl.k8s.io/v1.35.0/bin/linux/amd64/${name} && chmod +x ${name}`);
+    await run(`cd /usr/local/bin && curl -sLO https://dl.k8s.io/${VERSION}/bin/linux/amd64/${name} && chmod +x ${name}`);
   await run('openssl req -x509 -newkey rsa:2048 -nodes -keyout sa.key -out sa.crt -subj /CN=tokens; echo sesame,me,1 > users.csv');
 });
 

@@ -58,7 +58,7 @@ kind: task
 title: Leave a note
 minutes: 1
 domain: architecture
-cluster: { kubernetesVersion: '1.35', controlPlanes: 0, hosts: [server] }
+cluster: { controlPlanes: 0, hosts: [server] }
 ---
 
 ## Task

@@ -1,6 +1,7 @@
 /** Probes follow redirects, etcd runs as a workload, and containers get the users and files of their images. */
 // @covers src/cluster/images/etcd-image.ts
 import { beforeAll, describe, expect, it } from 'vitest';
+import { ETCD } from '../../current-release.ts';
 import { resumedCluster, type Student } from '../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
@@ -75,6 +76,6 @@ describe('probes and users', () => {
     const machines = await student.lab.machines.list();
     const describeMachine = (wanted: string) => JSON.stringify(machines.find(({ name }) => name === wanted));
     expect(describeMachine('worker-1')).not.toContain('etcd');
-    expect(describeMachine('control-plane')).toContain('"3.6.6"');
+    expect(describeMachine('control-plane')).toContain(`"${ETCD.version}"`);
   });
 });

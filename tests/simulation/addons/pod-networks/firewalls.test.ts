@@ -1,10 +1,11 @@
 /** What a node's firewall has to allow for each pod network. */
 // @covers src/node/cni
 import { expect, onTestFinished, test } from 'vitest';
+import { REPOSITORY } from '../../../current-release.ts';
 import { step } from '../../step.ts';
 import { bootedCluster } from '../../student.ts';
 
-const PREPARE = `echo deb [trusted=yes] https://pkgs.k8s.io/core:/stable:/v1.35/deb/ / > /etc/apt/sources.list.d/k.list
+const PREPARE = `echo deb [trusted=yes] ${REPOSITORY}/ / > /etc/apt/sources.list.d/k.list
   apt-get update; apt-get install -y containerd kubelet kubeadm; modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1
   ufw allow 22,6443,10250,30080/tcp; ufw --force enable`;
 const runOn = (node: string, pod: string): string => `kubectl run --overrides='{"spec":{"nodeName":"${node}"}}' ${pod}`;

@@ -4,11 +4,12 @@
 // @covers src/tools/cilium
 // @covers src/tools/helm/repo/network-repositories.ts
 import { expect, onTestFinished, test } from 'vitest';
+import { REPOSITORY } from '../../../current-release.ts';
 import { step } from '../../step.ts';
 import { bootedCluster, resumedCluster } from '../../student.ts';
 
 const LIMIT_MS = 300_000;
-const PREPARE = `echo deb [trusted=yes] https://pkgs.k8s.io/core:/stable:/v1.35/deb/ / > /etc/apt/sources.list.d/k.list
+const PREPARE = `echo deb [trusted=yes] ${REPOSITORY}/ / > /etc/apt/sources.list.d/k.list
   apt-get update; apt-get install -y containerd kubelet kubeadm; echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k.conf; sysctl --system
   containerd config default | sed s/Cgroup.=.false/Cgroup=true/ > /etc/containerd/config.toml; systemctl restart containerd`;
 const DENY = `printf 'apiVersion: networking.k8s.io/v1\\nkind: NetworkPolicy\\nmetadata: {name: deny}\\nspec: {podSelector: {}}' | kubectl apply -f -`;

@@ -1,8 +1,9 @@
 /** etcd's release on four blank machines, started from a shell as in etcd's operations guide. */
+import { ETCD } from '../../../current-release.ts';
 import { bootedCluster, type Student } from '../../student.ts';
 
 const HOSTS = ['a', 'b', 'c', 'd'];
-const ARCHIVE = 'https://github.com/etcd-io/etcd/releases/download/v3.6.6/etcd-v3.6.6-linux-amd64.tar.gz';
+const ARCHIVE = `https://github.com/etcd-io/etcd/releases/download/v${ETCD.version}/etcd-v${ETCD.version}-linux-amd64.tar.gz`;
 
 export const addressOf = (host: string): string => `10.0.0.${101 + HOSTS.indexOf(host)}`;
 export const peerUrlOf = (host: string, port = 2380): string => `http://${addressOf(host)}:${port}`;

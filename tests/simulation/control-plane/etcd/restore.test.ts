@@ -1,6 +1,7 @@
 /** The exam exercise: etcd is saved, something is lost, and a restored data directory is put in place by editing the static pod manifest. */
 // @covers src/tools/etcdctl/commands/snapshot.ts
 import { beforeAll, describe, expect, it } from 'vitest';
+import { ETCD } from '../../../current-release.ts';
 import { everyApiServerReady, etcdLeaders, machinesOf, processesOf } from '../../control-plane.ts';
 import { etcdctlOn, voterNames } from './members.ts';
 import { resumedCluster, type Student } from '../../student.ts';
@@ -48,7 +49,7 @@ describe('a snapshot of a single member', () => {
   it('brings the old data back', async () => {
     await step('is saved by etcdctl and described by etcdutl', async () => {
       const said = await student.sh(etcdctlOn('control-plane', `snapshot save ${BACKUP}`));
-      expect(said).toBe(`Snapshot saved at ${BACKUP}\nServer version 3.6.0\n`);
+      expect(said).toBe(`Snapshot saved at ${BACKUP}\nServer version ${ETCD.minor}.0\n`);
       const status = await student.sh(on('control-plane', `etcdutl snapshot status ${BACKUP} -w table`));
       expect(status).toMatch(/^(\+-+){5}\+\n\| +HASH +\| REVISION \| TOTAL KEYS \| TOTAL SIZE \| VERSION \|\n/);
       await student.sh('kubectl create configmap after');

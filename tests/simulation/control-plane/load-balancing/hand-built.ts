@@ -1,4 +1,5 @@
 /** Builds a highly available cluster on blank machines, with the commands that an administrator would type. */
+import { REPOSITORY } from '../../../current-release.ts';
 import { bootedCluster, hereDocument, type Student } from '../../student.ts';
 
 export const FRONTS = ['services', 'static pods', 'kube-vip'] as const;
@@ -7,12 +8,11 @@ export type Front = (typeof FRONTS)[number];
 export const NODES = ['cp-1', 'cp-2', 'cp-3'];
 export const VIRTUAL_IP = '10.0.0.200';
 const MANIFESTS = '/etc/kubernetes/manifests';
-const REPOSITORY = 'https://pkgs.k8s.io/core:/stable:/v1.35/deb/';
 
 const INSTALL = `echo net.ipv4.ip_forward=1 > /etc/sysctl.d/forward.conf
 sysctl --system
-curl -fsSL ${REPOSITORY}Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg
-echo 'deb [signed-by=/etc/apt/keyrings/k8s.gpg] ${REPOSITORY} /' > /etc/apt/sources.list.d/k8s.list
+curl -fsSL ${REPOSITORY}/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg
+echo 'deb [signed-by=/etc/apt/keyrings/k8s.gpg] ${REPOSITORY}/ /' > /etc/apt/sources.list.d/k8s.list
 apt-get update
 apt-get install -y containerd kubelet kubeadm kubectl
 containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' > /etc/containerd/config.toml

@@ -1,6 +1,7 @@
 /** What a resume keeps of the control plane: its leaders, its caches during an outage, and whatever an administrator has done to it. */
 // @covers src/os/host/snapshot
 import { afterEach, expect, test } from 'vitest';
+import { NEWEST_PATCH } from '../../../current-release.ts';
 import { etcdLeaders, everyApiServerReady, holderOf } from '../../control-plane.ts';
 import { etcdctlOn } from '../../control-plane/etcd/members.ts';
 import { busybox, preparedCluster, twins, versionsOf, type Traveler } from './resumed.ts';
@@ -134,12 +135,12 @@ test('an upgrade and a restore of etcd survive a resume, and can be undone', asy
   await student.resume();
   await student.eventually('the old data are served', 400_000, async () => (await look()).includes('configmap/saved'));
   await everyApiServerReady(student);
-  await on('control-plane', 'apt-mark unhold kubeadm && apt-get update && apt-get install -y kubeadm=1.35.7-1.1');
+  await on('control-plane', `apt-mark unhold kubeadm && apt-get update && apt-get install -y kubeadm=${NEWEST_PATCH.slice(1)}-1.1`);
   await student.resume();
   // An upgrade of etcd would put the old data directory back into its manifest.
-  await on('control-plane', 'kubeadm upgrade apply -y v1.35.7 --etcd-upgrade=false', 600_000);
+  await on('control-plane', `kubeadm upgrade apply -y ${NEWEST_PATCH} --etcd-upgrade=false`, 600_000);
   await student.resume();
-  expect(await look()).toBe('Server Version: v1.35.7\nv1.35.7\nconfigmap/saved\n');
+  expect(await look()).toBe(`Server Version: ${NEWEST_PATCH}\n${NEWEST_PATCH}\nconfigmap/saved\n`);
   await student.restore(start);
   expect(await look()).toBe(before);
 });

@@ -2,22 +2,22 @@
 // @covers src/cluster/images/flannel-images.ts
 // @covers src/tools/kubeadm/commands/init.ts
 import { beforeAll, expect, test } from 'vitest';
+import { REPOSITORY } from '../../../current-release.ts';
 import { bootedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const HOSTS = ['oak', 'elm'];
-const REPOSITORY = 'https://pkgs.k8s.io/core:/stable:/v1.35/deb';
 const KEY = 'ab'.repeat(32);
 const TOKEN = 'forest.0123456789abcdef';
 const INIT = `
-apiVersion: kubeadm.k8s.io/v1beta3
+apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 bootstrapTokens: [{ token: ${TOKEN} }]
 certificateKey: ${KEY}
 localAPIEndpoint: { bindPort: 7443 }
-nodeRegistration: { taints: [], kubeletExtraArgs: { node-labels: bark=rough } }
+nodeRegistration: { taints: [], kubeletExtraArgs: [{ name: node-labels, value: bark=rough }] }
 ---
-apiVersion: kubeadm.k8s.io/v1beta3
+apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 controlPlaneEndpoint: oak
 dns: { imageTag: v1.11.1 }

@@ -9,6 +9,7 @@
 // @covers src/tools/kubeadm/join/kubelet-start.ts
 // @covers src/tools/node-tools/packages/unit-texts.ts
 import { beforeAll, describe, expect, it } from 'vitest';
+import { NEWEST_PATCH, VERSION } from '../../../current-release.ts';
 import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
@@ -74,7 +75,7 @@ const isReady = async (name: string): Promise<boolean> =>
   );
 
 it('the kubelet of a node tells its version and its flags', async () => {
-  expect(await student.sh(on('worker-1', 'kubelet --version'))).toBe('Kubernetes v1.35.6\n');
+  expect(await student.sh(on('worker-1', 'kubelet --version'))).toBe(`Kubernetes ${VERSION}\n`);
   expect(await student.sh(on('worker-1', 'kubelet -h'))).toMatch(/\n +--bootstrap-kubeconfig string .*\n/);
 });
 
@@ -169,45 +170,45 @@ describe('an upgrade to the next patch', () => {
   const install = (names: string): string =>
     `apt-mark unhold ${names} && apt-get update && apt-get install -y ${names
       .split(' ')
-      .map((name) => `${name}=1.35.7-*`)
+      .map((name) => `${name}=${NEWEST_PATCH.slice(1)}-*`)
       .join(' ')} && apt-mark hold ${names}`;
 
   it('goes node by node', async () => {
     await undoAfterTest(student);
 
     await step('needs the new kubeadm first', async () => {
-      expect(await student.sh(on('control-plane', 'kubeadm upgrade plan'))).toContain('\tkubeadm upgrade apply v1.35.7\n');
-      expect((await student.run(on('control-plane', 'kubeadm upgrade apply -y v1.35.7'))).stderr).toContain(
-        'is higher than the kubeadm version "v1.35.6"',
+      expect(await student.sh(on('control-plane', 'kubeadm upgrade plan'))).toContain(`\tkubeadm upgrade apply ${NEWEST_PATCH}\n`);
+      expect((await student.run(on('control-plane', `kubeadm upgrade apply -y ${NEWEST_PATCH}`))).stderr).toContain(
+        `is higher than the kubeadm version "${VERSION}"`,
       );
-      expect((await student.run(on('control-plane', 'apt-get install -y kubeadm=1.35.7-*'))).stderr).toContain(
+      expect((await student.run(on('control-plane', `apt-get install -y kubeadm=${NEWEST_PATCH.slice(1)}-*`))).stderr).toContain(
         'E: Held packages were changed and -y was used without --allow-change-held-packages.',
       );
       await student.sh(on('control-plane', install('kubeadm')));
-      expect(await student.sh(on('control-plane', 'kubeadm version -o short'))).toBe('v1.35.7\n');
+      expect(await student.sh(on('control-plane', 'kubeadm version -o short'))).toBe(`${NEWEST_PATCH}\n`);
     });
 
     await step('gives the control plane its new images', async () => {
       await student.sh('kubectl drain control-plane --ignore-daemonsets');
-      expect(await student.sh(on('control-plane', 'kubeadm upgrade apply -y v1.35.7'), 600_000)).toContain(
-        '[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.35.7".',
+      expect(await student.sh(on('control-plane', `kubeadm upgrade apply -y ${NEWEST_PATCH}`), 600_000)).toContain(
+        `[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${NEWEST_PATCH}".`,
       );
       const pods = (await student.list('/api/v1/namespaces/kube-system/pods')).filter(({ metadata }) =>
         /^kube-.*-control-plane$/.test(metadata.name),
       );
-      expect(new Set(pods.map(({ spec }) => (spec.containers[0].image as string).split(':')[1]))).toEqual(new Set(['v1.35.7']));
-      expect(await student.sh('kubectl version')).toContain('Server Version: v1.35.7\n');
+      expect(new Set(pods.map(({ spec }) => (spec.containers[0].image as string).split(':')[1]))).toEqual(new Set([NEWEST_PATCH]));
+      expect(await student.sh('kubectl version')).toContain(`Server Version: ${NEWEST_PATCH}\n`);
     });
 
     await step('changes the version of each node when its kubelet is restarted', async () => {
-      expect(await versionsOf()).toEqual(['control-plane v1.35.6', 'worker-1 v1.35.6']);
+      expect(await versionsOf()).toEqual([`control-plane ${VERSION}`, `worker-1 ${VERSION}`]);
       await student.sh(on('control-plane', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
       await student.sh('kubectl uncordon control-plane');
-      await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === 'control-plane v1.35.7');
+      await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === `control-plane ${NEWEST_PATCH}`);
       await student.sh(on('worker-1', `${install('kubeadm')} && kubeadm upgrade node`));
-      expect((await versionsOf())[1]).toBe('worker-1 v1.35.6');
+      expect((await versionsOf())[1]).toBe(`worker-1 ${VERSION}`);
       await student.sh(on('worker-1', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
-      await student.eventually('the worker tells it', 30_000, async () => (await versionsOf())[1] === 'worker-1 v1.35.7');
+      await student.eventually('the worker tells it', 30_000, async () => (await versionsOf())[1] === `worker-1 ${NEWEST_PATCH}`);
     });
   });
 });

@@ -4,6 +4,7 @@
 // @covers src/tools/provisioning/tuning-parameters.ts
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { VERSION } from '../../../current-release.ts';
 import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
 import { step } from '../../step.ts';
 
@@ -54,7 +55,7 @@ const SESSION: readonly [line: string, output: string | RegExp][] = [
   ['ssh a dig b', /install systemd-resolved/],
   ["ssh a 'apt-get install -y systemd-resolved &>/dev/null; sleep 1; dig +short b; dig +short -x 10.0.0.102'", '10.0.0.102\nb.\n'],
   [
-    "ssh a 'curl -sLO https://dl.k8s.io/v1.35.0/bin/linux/amd64/kubeadm; chmod +x kubeadm; timeout 5 ./kubeadm init phase kubelet-start; cat /var/lib/kubelet/config.yaml'",
+    `ssh a 'curl -sLO https://dl.k8s.io/${VERSION}/bin/linux/amd64/kubeadm; chmod +x kubeadm; timeout 5 ./kubeadm init phase kubelet-start; cat /var/lib/kubelet/config.yaml'`,
     /resolvConf: \/run\/systemd\/resolve\/resolv.conf/,
   ],
   ['ssh a reboot; sleep 20; ssh a dig +short b', /10.0.0.102\n$/],

@@ -1,6 +1,7 @@
 /** The phases of reset, join and upgrade, one at a time, on a running cluster of three control plane nodes. */
 // @covers src/tools/kubeadm/join/kubelet-start.ts
 import { beforeAll, describe, expect, it } from 'vitest';
+import { NEWEST_PATCH, VERSION } from '../../../../current-release.ts';
 import { voterNames } from '../../../control-plane/etcd/members.ts';
 import { bootedCluster, hereDocument, type Student } from '../../../student.ts';
 import { step } from '../../../step.ts';
@@ -32,7 +33,7 @@ describe('kubeadm, phase by phase', () => {
   it('changes nothing in a dry run of an upgrade', async () => {
     const state = async (): Promise<string[]> => [await filesOf(THIRD), await proxyImage(), await versionInConfig()];
     const before = await state();
-    expect(await on(THIRD, 'kubeadm upgrade apply v1.35.7 -f --dry-run=1')).toContain('+    image: registry.k8s.io/kube-apiserver:v1.35.7');
+    expect(await on(THIRD, `kubeadm upgrade apply ${NEWEST_PATCH} -f --dry-run=1`)).toContain(`+    image: registry.k8s.io/kube-apiserver:${NEWEST_PATCH}`);
     expect(await on(THIRD, 'kubeadm upgrade node --dry-run')).toContain('[dryrun] Would upgrade the static Pods');
     expect(await state()).toEqual(before);
   });
@@ -40,8 +41,8 @@ describe('kubeadm, phase by phase', () => {
   it('upgrades only what a phase covers, and nothing that is skipped', async () => {
     const before = await filesOf(THIRD);
     await on(THIRD, 'echo "# by hand" >> /var/lib/kubelet/config.yaml');
-    await on(THIRD, 'kubeadm upgrade apply v1.35.7 -f --skip-phases control-plane,upload-config/kubeadm,kubelet-config');
-    expect(await versionInConfig()).toContain('v1.35.6');
+    await on(THIRD, `kubeadm upgrade apply ${NEWEST_PATCH} -f --skip-phases control-plane,upload-config/kubeadm,kubelet-config`);
+    expect(await versionInConfig()).toContain(VERSION);
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).toContain('by hand');
     await on(THIRD, 'kubeadm upgrade node phase kubelet-config');
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).not.toContain('by hand');

@@ -37,7 +37,7 @@ describe('the cluster that 0.2.0 stored', () => {
   const worker = (line: string): Promise<string> => sh(on('worker-1', line));
 
   beforeAll(async () => {
-    student = await resumedCluster('upgrade', { kubernetesVersion: undefined, controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('upgrade', { kubernetesVersion: '1.33', controlPlanes: 1, workers: 1 });
     await openLater(student, await labFile.write(oldClusterValues()), 0);
     before = { data: await sh(DATA), objects: await sh(OBJECTS) };
   });
