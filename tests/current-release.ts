@@ -1,5 +1,5 @@
 /** What a default cluster runs, for tests that would otherwise spell out version numbers. */
-import { CURRENT, etcdVersionOf, newestVersion, releaseNamed } from '#releases';
+import { CURRENT, etcdVersionOf, MINORS, newestVersion, releaseNamed } from '#releases';
 
 const release = releaseNamed(CURRENT);
 
@@ -7,5 +7,7 @@ const release = releaseNamed(CURRENT);
 export const VERSION = release.version;
 /** The patch version that it can be upgraded to, with its `v`. */
 export const NEWEST_PATCH = newestVersion(release);
+/** The release before it, which is the oldest that its kubeadm deploys. */
+export const PREVIOUS = MINORS[MINORS.indexOf(CURRENT) - 1]!;
 export const ETCD = etcdVersionOf(release);
 export const REPOSITORY = `https://pkgs.k8s.io/core:/stable:/v${CURRENT}/deb`;

@@ -88,7 +88,7 @@ async function drillProblems({ lab, settle }: Student, text: string): Promise<st
 
 /** Returns the problems. A recipe that starts from blank machines or a fault has to leave a cluster that stays healthy. */
 export async function playRecipe({ text, query, fault }: Recipe): Promise<string[]> {
-  const student = await resumedCluster('manual', pageSpec(readParameters(query), undefined, false));
+  const student = await resumedCluster('manual', { kubernetesVersion: undefined, ...pageSpec(readParameters(query), undefined, false) });
   const { lab, settle } = student;
   const page = readPage(text);
   const problems: string[] = [];

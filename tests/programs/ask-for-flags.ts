@@ -86,8 +86,8 @@ export async function askForFlags(names: readonly string[]): Promise<ReadonlyMap
       continue;
     }
     const run = (argv: readonly string[]): Promise<string> => outputOf(name, programs.get(name)!, argv);
-    // kubectl's help leaves out the global flags.
-    const general = await run(name === 'kubectl' ? ['options'] : ['--help']);
+    // The help of kubectl and etcdctl leaves out the global flags.
+    const general = await run(['kubectl', 'etcdctl'].includes(name) ? ['options'] : ['--help']);
     answers.set(name, await flagsOfSubcommands((path) => run([...path, '--help']), general));
   }
   return answers;

@@ -1,5 +1,5 @@
 /** An administrator switches feature gates, and reuses the names of pods. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { resumedCluster, type Student } from '../student.ts';
 
 let student: Student;
@@ -29,6 +29,9 @@ test('selecting the master role gives a warning', async () => {
 });
 
 test('a gate changes only the component that switches it', async () => {
+  // Both gates are on by default from 1.36.
+  const student = await resumedCluster('gates', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+  onTestFinished(() => student.lab.close());
   const create = 'kubectl create service clusterip 7up --tcp=80';
   await expect(student.sh(create)).rejects.toThrow('DNS-1035');
   await expect(student.sh('kubectl get --raw /flagz')).rejects.toThrow('NotFound');

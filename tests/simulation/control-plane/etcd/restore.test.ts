@@ -51,7 +51,7 @@ describe('a snapshot of a single member', () => {
       const said = await student.sh(etcdctlOn('control-plane', `snapshot save ${BACKUP}`));
       expect(said).toBe(`Snapshot saved at ${BACKUP}\nServer version ${ETCD.minor}.0\n`);
       const status = await student.sh(on('control-plane', `etcdutl snapshot status ${BACKUP} -w table`));
-      expect(status).toMatch(/^(\+-+){5}\+\n\| +HASH +\| REVISION \| TOTAL KEYS \| TOTAL SIZE \| VERSION \|\n/);
+      expect(status).toMatch(/^┌(─+┬){4}─+┐\n│ +HASH +│ REVISION │ TOTAL KEYS │ TOTAL SIZE │ VERSION │\n/);
       await student.sh('kubectl create configmap after');
       await student.sh('kubectl delete configmap before');
     });

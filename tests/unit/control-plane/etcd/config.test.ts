@@ -44,11 +44,9 @@ describe('the configuration', () => {
     ['--heartbeat-interval=10000 --election-timeout=50000', { heartbeatMs: 10_000, electionMs: 50_000 }],
     ['--listen-metrics-urls=http://b:1,http://a:1', { listenMetricsUrls: ['http://a:1', 'http://b:1'] }],
     ['--snapshot-catchup-entries=7', { snapshotCatchUpEntries: 7 }],
-    ['--experimental-snapshot-catchup-entries=7', { snapshotCatchUpEntries: 7 }],
-    ['--experimental-initial-corrupt-check', { initialCorruptCheck: true, warnings: [] }],
     [
-      '--discovery= --feature-gates=InitialCorruptCheck=true,LeaseCheckpoint=false',
-      { initialCorruptCheck: true, ignoredFlags: ['discovery', 'feature-gates=LeaseCheckpoint=false'] },
+      '--discovery-srv= --feature-gates=InitialCorruptCheck=true,LeaseCheckpoint=false',
+      { initialCorruptCheck: true, ignoredFlags: ['discovery-srv', 'feature-gates=LeaseCheckpoint=false'] },
     ],
   ])('reads %s', (line, expected) => expect(parse(line)).toMatchObject(expected));
 
@@ -64,11 +62,20 @@ describe('the configuration', () => {
     ['--feature-gates=LeaseCheckpoint', 'for flag -feature-gates: missing bool value for LeaseCheckpoint'],
     ['--feature-gates=Other=true', 'unrecognized feature gate: Other'],
     ['--feature-gates=LeaseCheckpoint=maybe', 'invalid value of LeaseCheckpoint=maybe'],
-    ['--experimental-snapshot-catchup-entries=1 --snapshot-catchup-entries=1', 'please use --snapshot-catchup-entries only'],
-    ['--experimental-initial-corrupt-check --feature-gates=InitialCorruptCheck=false', 'cannot specify both flags'],
     ['--enable-v2', 'flag provided but not defined: -enable-v2'],
     ['--initial-corrupt-check', 'flag provided but not defined'],
   ])('refuses %s', (line, message) => expect(() => parse(line)).toThrow(message));
+
+  it.each([
+    ['--experimental-snapshot-catchup-entries=7', { snapshotCatchUpEntries: 7 }],
+    ['--experimental-initial-corrupt-check', { initialCorruptCheck: true, warnings: [] }],
+    ['--discovery=', { ignoredFlags: ['discovery'] }],
+  ])('reads %s in 3.6', (line, expected) => expect(parse(line, '1.35')).toMatchObject(expected));
+
+  it.each([
+    ['--experimental-snapshot-catchup-entries=1 --snapshot-catchup-entries=1', 'please use --snapshot-catchup-entries only'],
+    ['--experimental-initial-corrupt-check --feature-gates=InitialCorruptCheck=false', 'cannot specify both flags'],
+  ])('refuses %s in 3.6', (line, message) => expect(() => parse(line, '1.35')).toThrow(message));
 
   it.each([
     ['--snapshot-count=5', '1.33', undefined],

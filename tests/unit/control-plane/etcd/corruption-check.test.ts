@@ -3,20 +3,20 @@ import { expect, test } from 'vitest';
 import { etcd, etcdutl } from '#etcd';
 import { etcdctl, printerOf } from '#etcdctl';
 import type { Program } from '#host';
-import { RELEASE_VARIABLE } from '#releases';
+import { CURRENT, type Minor } from '#releases';
 import { createEtcdCluster, memberName } from './etcd-cluster.ts';
 
 const GATE = '--feature-gates=InitialCorruptCheck=true';
 const PASSED = 'initial corruption checking passed';
 const ALL = [1, 2, 3];
 
-async function threeMembers() {
-  const cluster = await createEtcdCluster(3, 'corruption', ['--snapshot-count=5']);
+async function threeMembers(version: Minor = CURRENT) {
+  const cluster = await createEtcdCluster(3, 'corruption', ['--snapshot-count=5'], version);
   await cluster.leader();
   const spawn = (at: number, program: Program, argv: string[]) => {
     const chunks: unknown[] = [];
     const out = { write: (chunk: unknown) => Promise.resolve(void chunks.push(chunk)), close: () => undefined };
-    const options = { name: 'etcd', argv, env: { [RELEASE_VARIABLE]: '1.35' }, stdout: out, stderr: out };
+    const options = { name: 'etcd', argv, stdout: out, stderr: out };
     return { child: cluster.simulation.machine(memberName(at))!.spawn(program, options), log: () => chunks.join('') };
   };
   const run = async (at: number, program: Program, argv: string[]) => {
@@ -46,8 +46,11 @@ async function threeMembers() {
   return { cluster, ctl, stop, restart, restore };
 }
 
-test('a member that was restored from an older backup than its peers exits at its next restart', async () => {
-  const { cluster, ctl, stop, restart, restore } = await threeMembers();
+test.each([
+  [CURRENT, GATE],
+  ['1.36', '--experimental-initial-corrupt-check'],
+] as const)('a member that was restored from an older backup than its peers exits at its next restart, in %s with %s', async (version, flag) => {
+  const { cluster, ctl, stop, restart, restore } = await threeMembers(version);
   await ctl(3, 'snapshot save /s.db', 'put late 1');
   for (const at of [1, 2]) await ctl(at, 'get late', 'snapshot save /s.db');
   for (const at of ALL) await restore(at);
@@ -61,12 +64,10 @@ test('a member that was restored from an older backup than its peers exits at it
   const resumedLog = await restart([3], [directory, GATE], resumed);
   expect(resumedLog).toContain('ready to serve');
   expect(resumedLog).not.toContain('corruption');
-  for (const flag of [GATE, '--experimental-initial-corrupt-check']) {
-    const log = await restart([3], [directory, flag]);
-    expect(log).toContain('found data inconsistency with peers');
-    expect(log).not.toContain('ready to serve');
-    expect(await cluster.settle(cluster.children.get(3)!.exit)).toMatchObject({ code: 1 });
-  }
+  const log = await restart([3], [directory, flag]);
+  expect(log).toContain('found data inconsistency with peers');
+  expect(log).not.toContain('ready to serve');
+  expect(await cluster.settle(cluster.children.get(3)!.exit)).toMatchObject({ code: 1 });
 });
 
 test('a member that missed writes or a compaction passes', async () => {

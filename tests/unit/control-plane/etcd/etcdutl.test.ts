@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Minor } from '#releases';
+import { ETCD } from '../../../current-release.ts';
 import { encodeState } from '../../../../src/control-plane/etcd/state-image.ts';
 import { StateMachine } from '../../../../src/control-plane/etcd/state-machine.ts';
 import { startHost } from './host-bench.ts';
@@ -25,7 +26,7 @@ describe('etcdutl', () => {
     ['snapshot', /^0 Usage:\n {2}etcdutl snapshot \[command\]\n\nAvailable Commands:\n {2}restore .*\n {2}status /],
     ['snapshot restore --help', /^0 Turn a backup[^]*etcdutl snapshot restore <filename> \[flags\][^]*--bump-revision/],
     ['help defrag', /^0 Reclaim[^]*etcdutl defrag \[flags\]/],
-    ['version', /^0 etcdutl version: 3\.6\.\d+\nAPI version: 3\.6\n$/],
+    ['version', new RegExp(`^0 etcdutl version: ${ETCD.version}\nAPI version: ${ETCD.minor}\n$`)],
     ['snapshot status s.db -w json', /^0 \{"hash":\d+,"revision":3,"totalKey":1,/],
   ])('%s prints its answer', async (line, output) => expect(await (await withBackup()).etcdutl(line)).toMatch(output));
 

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { createHttpClient } from '#host';
+import { ETCD } from '../../../current-release.ts';
 import { track } from './fakes.ts';
 import { startHost } from './host-bench.ts';
 
 describe('etcd', () => {
   it.each([
-    ['--version', 0, /^etcd Version: 3\.6\.\d+\nGit SHA/],
+    ['--version', 0, new RegExp(`^etcd Version: ${ETCD.version}\nGit SHA`)],
     ['--help', 0, /^Usage:/],
     ['--other', 2, /^flag provided but not defined: -other\nUsage:/],
     ['--log-level=loud', 1, /"fatal".*"failed to verify flags","error":"unrecognized level/],
@@ -25,7 +26,7 @@ describe('etcd', () => {
     expect(etcd.logged('').flatMap(({ msg }) => (msg.startsWith('raft.node') ? [] : msg))).toEqual([
       'unrecognized environment variable',
       'Starting etcd',
-      '--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.7.',
+      '--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.',
       'flag has no effect here',
       'running with --unsafe-no-fsync: a power cut loses acknowledged writes',
       'added member',

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { ETCD } from '../../../current-release.ts';
 import { decodeState, encodeState, encodeStateInChunks } from '../../../../src/control-plane/etcd/state-image.ts';
 import { StateMachine } from '../../../../src/control-plane/etcd/state-machine.ts';
 import { put } from './mvcc/fixtures.ts';
@@ -14,7 +15,7 @@ it('restores leases with their keys, removed members, alarms, users and the clus
   state.setAlarm('1', 'NOSPACE', true);
   const restored = decodeState(encodeState(state));
   expect([encodeState(restored), restored.lessor.list()]).toEqual([encodeState(state), state.lessor.list()]);
-  expect([restored.auth.isEnabled, restored.clusterVersion.stored, restored.membership.idOf(9)]).toEqual([true, '3.6.0', '9']);
+  expect([restored.auth.isEnabled, restored.clusterVersion.stored, restored.membership.idOf(9)]).toEqual([true, `${ETCD.minor}.0`, '9']);
 });
 
 it('encodes a large state in chunks that later writes leave unchanged', async () => {

@@ -20,6 +20,7 @@ import { declareFlags, type FlagNames } from '#stdlib';
 import { describe, expect, it } from 'vitest';
 import { coreDns } from '#coredns';
 import { kubeProxy, proxyFlags } from '#kube-proxy';
+import { ETCD } from '../../../current-release.ts';
 import { webhookCertgen } from '../../../../src/addons/ingress/certgen.ts';
 import { metricsServer } from '../../../../src/addons/metrics-server/metrics-server.ts';
 import { API_SERVER_FLAGS } from '../../../../src/control-plane/apiserver/flag-types.ts';
@@ -92,7 +93,7 @@ describe('the command line of a Go program', () => {
     ['etcd --force-new-cluster=ture', 2, 'invalid boolean value "ture" for -force-new-cluster: parse error\nUsage:'],
     ['etcd --experimental-typo', 2, 'flag provided but not defined: -experimental-typo\n'],
     ['etcd --force-new-cluster false', 1, "'false' is not a valid flag"],
-    ['etcd -version', 0, 'etcd Version: 3.6.6\n'],
+    ['etcd -version', 0, `etcd Version: ${ETCD.version}\n`],
     ['coredns -cnof x', 2, 'flag provided but not defined: -cnof\n'],
     ['coredns -conf x y', 1, 'extra command line arguments: [y]\n'],
     ['metrics-server --kubelet-insecure-tls=ture', 1, notBoolean('kubelet-insecure-tls')],

@@ -60,13 +60,19 @@ describe('kubeadm', () => {
     [
       'join --ignore-preflight-errors=all',
       document(
-        'JoinConfiguration\ndiscovery: { timeout: 4s, bootstrapToken: { apiServerEndpoint: "10.0.0.11:6443", token: abcdef.0123456789abcdef, unsafeSkipCAVerification: true } }',
-        'v1beta3',
+        'JoinConfiguration\ntimeouts: { discovery: 4s }\ndiscovery: { bootstrapToken: { apiServerEndpoint: "10.0.0.11:6443", token: abcdef.0123456789abcdef, unsafeSkipCAVerification: true } }',
       ),
       'error execution phase preflight',
     ],
   ])('%s gives up after the configured time', async (line, config, text) => {
     expect(await runWith(config, line)).toContain(text);
+  });
+
+  it("gives up after v1beta3's discovery.timeout", async () => {
+    const older = await controlPlane('1.36');
+    const token = '{ apiServerEndpoint: "10.0.0.11:6443", token: abcdef.0123456789abcdef, unsafeSkipCAVerification: true }';
+    older.machine.files.write('/config.yaml', document(`JoinConfiguration\ndiscovery: { timeout: 4s, bootstrapToken: ${token} }`, 'v1beta3'));
+    expect((await older.run('join --ignore-preflight-errors=all --config /config.yaml')).text).toContain('error execution phase preflight');
   });
 
   it('prints an error without a prefix before 1.34', async () => {

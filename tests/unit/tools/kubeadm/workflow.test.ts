@@ -2,6 +2,7 @@
 // @covers src/tools/kubeadm/commands/version.ts
 // @covers src/tools/kubeadm/index.ts
 import { beforeAll, describe, expect, it } from 'vitest';
+import { PREVIOUS } from '../../../current-release.ts';
 import { controlPlane, everyFile, PKI } from './control-plane.ts';
 import realHelp from './real-help.json' with { type: 'json' };
 
@@ -79,7 +80,7 @@ describe('kubeadm', () => {
     ['reset -f --help', 'remove-etcd-member'],
     ['reset -f --skip-phases remove-etcd-member,cleanup-node', 'The reset process does not'],
     ['init --config /dry-init.yaml', '[dryrun] Finished'],
-    ['init phase control-plane all --dry-run --kubernetes-version 1.34.1', 'kube-scheduler:v1.34.1'],
+    [`init phase control-plane all --dry-run --kubernetes-version ${PREVIOUS}.1`, `kube-scheduler:v${PREVIOUS}.1`],
     ['init phase addon coredns --print-manifest', 'kind: Deployment'],
     ['init --dry-run --skip-phases preflight --token-ttl 0 --skip-token-print', 'token-secret'],
     ['join phase control-plane-prepare', 'Available Commands:'],
@@ -130,7 +131,7 @@ describe('kubeadm', () => {
     ['init --control-plane-endpoint=lb:99999', 'hostport lb:99999: port 99999 must be a valid number between 1 and 65535'],
     ['init --apiserver-cert-extra-sans=*.a.b,a_b', 'apiServer.certSANs: Invalid value: "a_b": altname is not a valid IP address'],
     ['init --node-name=A_b', 'nodeRegistration.name: Invalid value: "a_b"'],
-    ['init --kubernetes-version=1.31.0', 'control plane version >= 1.34.0. Current version: v1.31.0'],
+    ['init --kubernetes-version=1.31.0', `control plane version >= ${PREVIOUS}.0. Current version: v1.31.0`],
     ['init --certificate-key=abcd', 'invalid certificate key size 2, the key must be an AES key of size 32'],
     ['init --ignore-preflight-errors=all,Swap', "don't specify individual checks if 'all' is used"],
     ['init --config /argument-map.yaml', 'apiServer.extraArgs of type []v1beta4.Arg'],

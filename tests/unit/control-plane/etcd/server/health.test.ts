@@ -1,6 +1,7 @@
 // @covers src/control-plane/etcd/metrics.ts
 import { describe, expect, it } from 'vitest';
 import { createHttpClient } from '#host';
+import { ETCD } from '../../../../current-release.ts';
 import { createEtcdCluster, type EtcdCluster } from '../etcd-cluster.ts';
 
 async function get(cluster: EtcdCluster, member: number, path: string): Promise<readonly [number, string]> {
@@ -28,7 +29,7 @@ describe('the metrics port', () => {
     expect(status).toBe(200);
     expect(text).toMatch(/^etcd_server_has_leader 1$/m);
     expect(text).toMatch(/^etcd_server_is_learner 0$/m);
-    expect(text).toMatch(/^etcd_server_version\{server_version="3\.6\.\d+"\} 1$/m);
+    expect(text).toContain(`\netcd_server_version{server_version="${ETCD.version}"} 1\n`);
     for (const [what, count] of Object.entries({ put: 2, delete: 1, range: 1, txn: 1 }))
       expect(text).toMatch(new RegExp(`^etcd_mvcc_${what}_total ${count}$`, 'm'));
     expect(text).toMatch(/^etcd_disk_wal_fsync_duration_seconds_count \d+$/m);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
+import { ETCD } from '../../../../current-release.ts';
 import { Bench, oneMember, threeMembers } from '../member-bench.ts';
 
 describe('the status', () => {
@@ -74,5 +75,5 @@ it('streams a snapshot with its storage version', async () => {
   const { clock, one } = await oneMember();
   const { sent } = one.open('Maintenance/Snapshot');
   await clock.advance(0);
-  expect(sent).toEqual([{ remainingBytes: 0, blob: one.member.applier.snapshot().data, version: '3.6.0' }]);
+  expect(sent).toEqual([{ remainingBytes: 0, blob: one.member.applier.snapshot().data, version: `${ETCD.minor}.0` }]);
 });

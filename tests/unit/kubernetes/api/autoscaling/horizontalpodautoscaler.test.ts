@@ -47,10 +47,11 @@ describe('autoscalers', () => {
   test.each([
     [
       { minReplicas: 0 },
-      [
-        'spec.minReplicas: Invalid value: 0: must be greater than or equal to 1',
-        'spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas',
-      ],
+      ['spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas'],
+    ],
+    [
+      { minReplicas: -1 },
+      ['spec.minReplicas: Invalid value: -1: must be greater than or equal to 0'],
     ],
     [
       { metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization' } } }] },
@@ -66,5 +67,11 @@ describe('autoscalers', () => {
     ],
   ])('%j', (spec, errors) => {
     expect(errorsOf('autoscaling/v2', 'HorizontalPodAutoscaler', autoscaler(spec))).toEqual(errors);
+  });
+  test('needs at least one replica before 1.37', () => {
+    expect(errorsOf('autoscaling/v2', 'HorizontalPodAutoscaler', autoscaler({ minReplicas: 0 }), undefined, '1.36')).toEqual([
+      'spec.minReplicas: Invalid value: 0: must be greater than or equal to 1',
+      'spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas',
+    ]);
   });
 });

@@ -48,7 +48,6 @@ it.each([
   ['/healthz', 200, 'ok'],
   ['/unknown', 404, '404 page not found\n'],
   ['/pods/%', 400, '400 Bad Request'],
-  ['/flagz', 404, '404 page not found\n'],
   [LOGS, 200, 'one\ntwo\n'],
   [`${LOGS}?previous=true`, 200, 'crash\n'],
   [`${LOGS}?sinceSeconds=30`, 200, 'two\n'],
@@ -66,6 +65,10 @@ it.each([
   ['/portForward/default/new?port=80', 404, 'pod does not exist\n'],
 ])('answers %s with %i', async (path, status, body) => {
   expect(await (await setUp()).get(path)).toMatchObject({ status, body });
+});
+
+it("doesn't serve /flagz while its gate is off", async () => {
+  expect(await (await setUp({ flagz: undefined })).get('/flagz')).toMatchObject({ status: 404, body: '404 page not found\n' });
 });
 
 it.each([

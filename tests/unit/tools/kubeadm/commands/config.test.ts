@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { PREVIOUS } from '../../../../current-release.ts';
 import { controlPlane } from '../control-plane.ts';
 
 describe('kubeadm', () => {
@@ -23,22 +24,23 @@ describe('kubeadm', () => {
   });
 
   it('lists the images of the version and the repository that it is given', async () => {
-    const { text } = await site.run('config images list --kubernetes-version v1.34.1 --image-repository mirror.test/k8s');
+    const { text } = await site.run(`config images list --kubernetes-version v${PREVIOUS}.1 --image-repository mirror.test/k8s`);
     expect(text.match(/^mirror\.test\/k8s\/\S+/gm)).toEqual([
-      'mirror.test/k8s/kube-apiserver:v1.34.1',
-      'mirror.test/k8s/kube-controller-manager:v1.34.1',
-      'mirror.test/k8s/kube-scheduler:v1.34.1',
-      'mirror.test/k8s/kube-proxy:v1.34.1',
+      `mirror.test/k8s/kube-apiserver:v${PREVIOUS}.1`,
+      `mirror.test/k8s/kube-controller-manager:v${PREVIOUS}.1`,
+      `mirror.test/k8s/kube-scheduler:v${PREVIOUS}.1`,
+      `mirror.test/k8s/kube-proxy:v${PREVIOUS}.1`,
       expect.stringContaining('/coredns:'),
       expect.stringContaining('/pause:'),
       expect.stringContaining('/etcd:'),
     ]);
   });
 
-  it('migrates the arguments of an older configuration', async () => {
+  it('migrates the arguments of a v1beta3 configuration, until 1.36', async () => {
+    const older = await controlPlane('1.36');
     const old = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n  extraArgs:\n    v: "4"\n';
-    site.machine.files.write('/old.yaml', old);
-    const { text } = await site.run('config migrate --old-config /old.yaml');
+    older.machine.files.write('/old.yaml', old);
+    const { text } = await older.run('config migrate --old-config /old.yaml');
     expect(text).toContain('apiVersion: kubeadm.k8s.io/v1beta4');
     expect(text).toContain('extraArgs:\n  - name: v\n    value: "4"\n');
   });

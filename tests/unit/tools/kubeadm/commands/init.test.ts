@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { PREVIOUS } from '../../../../current-release.ts';
 import { controlPlane, PKI } from '../control-plane.ts';
 
 describe('kubeadm', () => {
@@ -48,14 +49,14 @@ describe('kubeadm', () => {
     const { files } = site.machine;
     files.write(
       '/init.yaml',
-      'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: 1.34.1\nnetworking:\n  serviceSubnet: 10.50.0.0/16\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  advertiseAddress: 10.0.0.99\n',
+      `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: ${PREVIOUS}.1\nnetworking:\n  serviceSubnet: 10.50.0.0/16\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  advertiseAddress: 10.0.0.99\n`,
     );
     expect(await site.run('init phase control-plane apiserver --config /init.yaml')).toEqual({
       code: 0,
       text: '[control-plane] Creating static Pod manifest for "kube-apiserver"\n',
     });
     const manifest = files.readText('/etc/kubernetes/manifests/kube-apiserver.yaml');
-    expect(manifest).toContain('image: registry.k8s.io/kube-apiserver:v1.34.1\n');
+    expect(manifest).toContain(`image: registry.k8s.io/kube-apiserver:v${PREVIOUS}.1\n`);
     expect(manifest).toContain('- --service-cluster-ip-range=10.50.0.0/16\n');
     expect(manifest).toContain('- --advertise-address=10.0.0.99\n');
   });

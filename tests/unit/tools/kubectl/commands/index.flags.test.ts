@@ -31,7 +31,7 @@ describe('other flags', () => {
     ['apply -f web.yaml --subresource=status', '--subresource can only be specified for --server-side'],
     ['logs deploy/web --pod-running-timeout=0s', '--pod-running-timeout must be higher than zero'],
     ['config view --merge=false', 'if merge==false a precise file must be specified'],
-    ['run a --image=b --port=abc', 'strconv.Atoi: parsing "abc": invalid syntax'],
+    ['run a --image=b --port=abc', '--port must be a number'],
   ])('refuses kubectl %s before it writes', async (line, message) => {
     api.seen.length = 0;
     const { stderr, code } = await bench.run(`kubectl ${line}`);

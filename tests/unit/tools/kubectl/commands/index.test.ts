@@ -5,9 +5,9 @@ import { createGeneratorBench } from './generator-bench.ts';
 import { createVerbBench } from './verb-bench.ts';
 
 const refusals: readonly (readonly [line: string, stderr: string])[] = [
-  ['run p --image="BAD IMAGE"', 'error: Invalid image name "BAD IMAGE": invalid reference format'],
-  ['run p --image=i --rm', "error: --rm should only be used for attached containers\nSee 'kubectl run -h' for help and examples"],
-  ['run p --image=i --expose', "error: --port must be set when exposing a service\nSee 'kubectl run -h' for help and examples"],
+  ['run p --image="BAD IMAGE"', 'error: invalid image name "BAD IMAGE": invalid reference format'],
+  ['run p --image=i --rm', 'error: --rm should only be used for attached containers'],
+  ['run p --image=i --expose', 'error: --port must be set when exposing a service'],
 ];
 
 describe('a generator refuses', () => {

@@ -32,7 +32,7 @@ describe('kubectl logs', () => {
       code: 0,
     });
     expect(api.seen.at(-1)!.path).toBe('/api/v1/namespaces/default/pods/a/log?container=web&tailLines=5');
-    expect((await bench.run('kubectl logs a -c nope')).stderr).toBe('error: container nope is not valid for pod a\n');
+    expect((await bench.run('kubectl logs a -c nope')).stderr).toBe('error: container nope is not valid for pod a out of: web, side\n');
   });
 });
 

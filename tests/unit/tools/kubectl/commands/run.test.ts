@@ -18,9 +18,9 @@ describe('kubectl run --expose', () => {
     expect(JSON.parse(made.body)).toMatchObject({ spec: { selector: { app: 'db', tier: 'back' } } });
   });
 
-  it('makes the pod first and tells the service first', async () => {
+  it('creates and prints the pod before the Service', async () => {
     const { stdout } = await bench.run('kubectl run p --image=i --expose --port=80');
-    expect(stdout).toBe('service/p created\npod/p created\n');
+    expect(stdout).toBe('pod/p created\nservice/p created\n');
     expect(api.seen.filter(({ method }) => method === 'POST').map(({ path }) => path.split('/').at(-1)?.split('?')[0])).toEqual([
       'pods',
       'services',
