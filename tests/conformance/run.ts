@@ -7,10 +7,8 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { loadResults, writeResults, type Results, type Way } from './document.ts';
 import { play, type Verdict } from './play.ts';
-import { agreeing, differencesOf, loadScenarios, oneLine, type Recorded } from './scenarios.ts';
+import { agreeing, differencesOf, loadScenarios, oneLine, RECORDED_CLUSTER, type Recorded } from './scenarios.ts';
 import { bridgedWorkstation, callLab, realShell } from './shells.ts';
-
-const FRESH = { topology: 'stacked', controlPlanes: 1, workers: 2 };
 
 const { values } = parseArgs({
   options: {
@@ -34,7 +32,7 @@ async function startLab(): Promise<{ server: string; child: ChildProcess }> {
 }
 
 async function playOne(server: string, way: Way, { scenario, steps, text }: Recorded): Promise<Verdict[]> {
-  await callLab(server, 'reset', FRESH);
+  await callLab(server, 'reset', RECORDED_CLUSTER);
   if (way === 'ours') return play(await bridgedWorkstation(server), scenario, steps, text);
   const shell = await realShell(server);
   try {

@@ -6,10 +6,9 @@
 import { describe, expect, it } from 'vitest';
 import { bootedCluster, resumedCluster } from '../simulation/student.ts';
 import { play } from './play.ts';
-import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine } from './scenarios.ts';
+import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine, RECORDED_CLUSTER } from './scenarios.ts';
 import { workstationShell, type LabRun } from './shells.ts';
 
-const RECORDED_CLUSTER = { kubernetesVersion: '1.33', topology: 'stacked', controlPlanes: 1, workers: 2 } as const;
 /** Its listed step depends on the second in which a rollout ends, and agrees by chance on a prepared cluster. */
 const NEEDS_BOOT = '18-server-side-apply';
 

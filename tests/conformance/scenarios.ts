@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import type { RecordedStep, Verdict } from './play.ts';
 import { parseScenario, type Scenario } from './scenario-file.ts';
 
+export const RECORDED_CLUSTER = { kubernetesVersion: '1.33', topology: 'stacked', controlPlanes: 1, workers: 2 } as const;
+
 /** A scenario and what a real cluster answered. */
 export interface Recorded {
   /** `07-deployments`. */

@@ -4,6 +4,9 @@ import type { Minor } from '#releases';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import { headersOf, noResponse, parseResponse, type Server } from './server.ts';
 
+/** The release of the recordings whose file names have no version. */
+export const RECORDED_VERSION: Minor = '1.33';
+
 const MANIFESTS = '/etc/kubernetes/manifests';
 const STATIC_POD_STOP_MS = 30_000;
 
@@ -14,7 +17,7 @@ export async function startLab({
   workers = hasControllers ? 2 : 0,
 }: {
   readonly hasControllers: boolean;
-  readonly version?: Minor;
+  readonly version: Minor;
   readonly workers?: number;
 }): Promise<Server & { readonly nowMs: () => number }> {
   const lab = await createLab({ controlPlanes: 1, workers, seed: 7, kubernetesVersion: version });

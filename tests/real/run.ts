@@ -1,7 +1,7 @@
 /** `npm run test:real`: compares the lab with a real control plane. docs/contribute/TESTING.md explains the report. */
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#stdlib';
-import { MINORS, releaseNamed, UNVERSIONED, type Minor } from '#releases';
+import { MINORS, releaseNamed, type Minor } from '#releases';
 import { baseNames } from './bases.ts';
 import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { recordBootstrap, reportBootstrap } from './bootstrap.ts';
@@ -29,7 +29,7 @@ import { recordReleases, reportReleases } from './helm-releases.ts';
 import { recordKubectl, reportKubectl } from './kubectl.ts';
 import { recordKustomize, reportKustomize } from './kustomize/compare.ts';
 import { compareOwnCharts, withBothHelms } from './helm-template.ts';
-import { startLab } from './lab-server.ts';
+import { RECORDED_VERSION, startLab } from './lab-server.ts';
 import { generateOptionsCases } from './options-cases.ts';
 import { recordOptions, reportOptions } from './options.ts';
 import { reportRealControllers } from './real-controllers.ts';
@@ -49,7 +49,7 @@ import { recordVim, reportVim } from './vim.ts';
 import { recordYq, reportYq } from './yq.ts';
 
 const USAGE = `Usage: npm run test:real -- [options]
-  --version X.Y  the Kubernetes release of the lab and of the real programs (default ${UNVERSIONED})
+  --version X.Y  the Kubernetes release of the lab and of the real programs (default ${RECORDED_VERSION})
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests or shell lines to generate (default 4000), and how many edits (default 300)
   --only REGEXP  the parts, bases or scenarios to run
@@ -204,7 +204,7 @@ function apiServerParts(seed: string, count: number, options: Options): Part[] {
     {
       name: 'disks',
       programs: [...API_SERVER_PROGRAMS, ...CONTROLLER_PROGRAMS],
-      run: async () => reportDisks(await realDisks(options), await playDisksInLab({ version })),
+      run: async () => reportDisks(await realDisks(options), await playDisksInLab(version)),
     },
   ];
 }
@@ -324,8 +324,8 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
     ...Object.fromEntries(SHELL_COMPARISONS.map((comparison) => [comparison.name, () => recordComparison(comparison)])),
   };
   if (!Object.hasOwn(recorders, name)) throw new Error(`With --record, --only takes one of ${Object.keys(recorders).join(', ')}.`);
-  if (name === 'controllers' && options.version !== UNVERSIONED)
-    throw new Error(`The controllers' recording is replayed on ${UNVERSIONED}, so it can't be made with --version ${options.version}.`);
+  if (name === 'controllers' && options.version !== RECORDED_VERSION)
+    throw new Error(`The controllers' recording is replayed on ${RECORDED_VERSION}, so it can't be made with --version ${options.version}.`);
   requirePrograms(selectParts(new RegExp(`^${name}$`), '', 0, options).flatMap(({ programs }) => programs));
   await recorders[name]!();
   console.log('The recording is written. Read its diff before you commit it.');
@@ -398,7 +398,7 @@ async function main(): Promise<boolean> {
     return true;
   }
   const { seed = '1', cases, only = '', show = '20', port } = values;
-  const version = MINORS.find((minor) => minor === (values.version ?? UNVERSIONED));
+  const version = MINORS.find((minor) => minor === (values.version ?? RECORDED_VERSION));
   if (!version) throw new Error(`--version must be one of ${MINORS.join(', ')}, not "${values.version}".`);
   const options = {
     version,

@@ -2,15 +2,15 @@
  * The recorded sample that `npm test` replays, and the list of its cases on which the lab still differs.
  * The sample has one case per line. To keep it small, an object is stored as edits to the first object of the same base.
  */
-import { UNVERSIONED, type Minor } from '#releases';
+import type { Minor } from '#releases';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describeCase } from './cases.ts';
 import { edited, editsBetween, type Edit, type JsonMap } from './json.ts';
-import { startLab } from './lab-server.ts';
+import { RECORDED_VERSION, startLab } from './lab-server.ts';
 import { differingLevels, type Result } from './levels.ts';
 import { replay, type Observation } from './requests.ts';
 
-const suffixOf = (version: Minor): string => (version === UNVERSIONED ? '' : `-${version}`);
+const suffixOf = (version: Minor): string => (version === RECORDED_VERSION ? '' : `-${version}`);
 const samplePath = (version: Minor): string => `tests/real/recorded/sample${suffixOf(version)}.jsonl`;
 const differencesPath = (version: Minor): string => `tests/real/recorded/differences${suffixOf(version)}.json`;
 

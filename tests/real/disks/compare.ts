@@ -1,6 +1,7 @@
 /** Plays the disk scenarios side by side on one cluster, and compares each step's state and duration. Start with scenarios.ts. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { formatTime } from '#apimachinery';
+import type { Minor } from '#releases';
 import { nodeOf } from '../fake-kubelets.ts';
 import { differences, type Difference } from '../json.ts';
 import { startLab } from '../lab-server.ts';
@@ -95,8 +96,8 @@ export async function playDisks(server: Server, nowMs: () => number): Promise<Re
   return Object.fromEntries(plays.map(({ scene, results }) => [scene.name, results]));
 }
 
-export async function playDisksInLab(options: Pick<Parameters<typeof startLab>[0], 'version'> = {}): Promise<Results> {
-  const lab = await startLab({ hasControllers: true, workers: 0, ...options });
+export async function playDisksInLab(version: Minor): Promise<Results> {
+  const lab = await startLab({ hasControllers: true, workers: 0, version });
   return playDisks(lab, lab.nowMs).finally(lab.close);
 }
 

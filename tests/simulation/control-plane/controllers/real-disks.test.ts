@@ -4,7 +4,8 @@
 // @covers src/control-plane/controllers/attach-detach/sync.ts
 import { expect, test } from 'vitest';
 import { diskDifferences, playDisksInLab, readDisks } from '../../../real/disks/compare.ts';
+import { RECORDED_VERSION } from '../../../real/lab-server.ts';
 
 test('the lab attaches, detaches and places disks as the real controller manager and scheduler did', async () => {
-  expect(diskDifferences(readDisks(), await playDisksInLab())).toEqual([]);
+  expect(diskDifferences(readDisks(), await playDisksInLab(RECORDED_VERSION))).toEqual([]);
 });

@@ -9,7 +9,7 @@
 // @covers src/tools/kubeadm/join/kubelet-start.ts
 // @covers src/tools/node-tools/packages/unit-texts.ts
 import { beforeAll, describe, expect, it } from 'vitest';
-import { NEWEST_PATCH, VERSION } from '../../../current-release.ts';
+import { ETCD, NEWEST_PATCH, VERSION } from '../../../current-release.ts';
 import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 import { undoAfterTest } from '../../undo.ts';
@@ -39,17 +39,17 @@ describe('a TLS client on a control plane node', () => {
 
 describe('the containers of the control plane', () => {
   it.each([
-    ['kube-apiserver-control-plane', 'kube-apiserver --version', /^Kubernetes v1\.35\.6\n$/],
-    ['kube-scheduler-control-plane', 'kube-scheduler --version', /^Kubernetes v1\.35\.6\n$/],
-    ['kube-controller-manager-control-plane', 'kube-controller-manager --version', /^Kubernetes v1\.35\.6\n$/],
-    ['etcd-control-plane', 'etcd --version', /^etcd Version: 3\.6\.6\n/],
+    ['kube-apiserver-control-plane', 'kube-apiserver --version', new RegExp(`^Kubernetes ${VERSION}\n$`)],
+    ['kube-scheduler-control-plane', 'kube-scheduler --version', new RegExp(`^Kubernetes ${VERSION}\n$`)],
+    ['kube-controller-manager-control-plane', 'kube-controller-manager --version', new RegExp(`^Kubernetes ${VERSION}\n$`)],
+    ['etcd-control-plane', 'etcd --version', new RegExp(`^etcd Version: ${ETCD.version}\n`)],
     [
       'kube-apiserver-control-plane',
       'kube-apiserver -h | grep enable-admission-plugins',
       /^ +--enable-admission-plugins strings .*\(NamespaceLifecycle, LimitRanger, .*NodeRestriction/,
     ],
     ['kube-controller-manager-control-plane', 'kube-controller-manager --help | grep node-monitor-grace', /\(default 50s\)/],
-    ['etcd-control-plane', 'etcdutl version', /^etcdutl version: 3\.6\.6\n/],
+    ['etcd-control-plane', 'etcdutl version', new RegExp(`^etcdutl version: ${ETCD.version}\n`)],
   ])('%s answers %s', async (pod, command, answer) => {
     expect(await student.sh(within(pod, command))).toMatch(answer);
   });
