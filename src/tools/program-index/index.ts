@@ -251,7 +251,7 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
     openapi-patch output-patch output-watch-events overwrite prefix previous,p privileged prune quiet,q
     raw recursive,R remove-extra-permissions remove-extra-subjects replace resolve rm same-node
     save-config server-print server-side set-raw-bytes share-processes show-capacity show-events
-    show-kind show-labels show-managed-fields show-swap stdin,i sum timestamps tty,t
+    show-kind show-labels show-managed-fields show-secrets show-swap stdin,i sum timestamps tty,t
     use-protocol-buffers wait warnings-as-errors watch,w watch-only windows-line-endings`,
       string: `container,c env,e filename,f kustomize,k label-columns,L namespace,n output,o replicas,r selector,l
     server,s unix-socket,u v,v www-prefix,P`,
@@ -267,7 +267,7 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
       proxy: { string: `port,p www,w` },
       patch: { string: `patch,p` },
       replace: { string: `raw` },
-      alpha: { string: `command` },
+      kuberc: { string: `command` },
     },
   },
   systemctl: {

@@ -254,8 +254,8 @@ describe('the settings', () => {
     ['--config=/etc/kubernetes/not-a-ca', 'failed to decode: json: cannot unmarshal string into Go value'],
     ['start', 'unknown command start'],
     [
-      '--feature-gates=Teleport=true',
-      'failed to set feature gates from initial flags-based config: unrecognized feature gate: Teleport',
+      '--feature-gates=ElasticIndexedJob=true',
+      'failed to set feature gates from initial flags-based config: unrecognized feature gate: ElasticIndexedJob',
     ],
     ['--port=-1', 'error: invalid configuration: port (--port) -1 must be between 1 and 65535, inclusive, path'],
     ['--read-only-port=65536', 'readOnlyPort (--read-only-port) 65536 must be between 1 and 65535'],
