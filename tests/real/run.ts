@@ -325,7 +325,9 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
   };
   if (!Object.hasOwn(recorders, name)) throw new Error(`With --record, --only takes one of ${Object.keys(recorders).join(', ')}.`);
   if (name === 'controllers' && options.version !== RECORDED_VERSION)
-    throw new Error(`The controllers' recording is replayed on ${RECORDED_VERSION}, so it can't be made with --version ${options.version}.`);
+    throw new Error(
+      `The controllers' recording is replayed on ${RECORDED_VERSION}, so it can't be made with --version ${options.version}.`,
+    );
   requirePrograms(selectParts(new RegExp(`^${name}$`), '', 0, options).flatMap(({ programs }) => programs));
   await recorders[name]!();
   console.log('The recording is written. Read its diff before you commit it.');

@@ -204,7 +204,11 @@ describe('an upgrade to the next patch', () => {
       expect(await versionsOf()).toEqual([`control-plane ${VERSION}`, `worker-1 ${VERSION}`]);
       await student.sh(on('control-plane', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
       await student.sh('kubectl uncordon control-plane');
-      await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === `control-plane ${NEWEST_PATCH}`);
+      await student.eventually(
+        'the control plane tells it',
+        30_000,
+        async () => (await versionsOf())[0] === `control-plane ${NEWEST_PATCH}`,
+      );
       await student.sh(on('worker-1', `${install('kubeadm')} && kubeadm upgrade node`));
       expect((await versionsOf())[1]).toBe(`worker-1 ${VERSION}`);
       await student.sh(on('worker-1', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));

@@ -49,26 +49,29 @@ async function threeMembers(version: Minor = CURRENT) {
 test.each([
   [CURRENT, GATE],
   ['1.36', '--experimental-initial-corrupt-check'],
-] as const)('a member that was restored from an older backup than its peers exits at its next restart, in %s with %s', async (version, flag) => {
-  const { cluster, ctl, stop, restart, restore } = await threeMembers(version);
-  await ctl(3, 'snapshot save /s.db', 'put late 1');
-  for (const at of [1, 2]) await ctl(at, 'get late', 'snapshot save /s.db');
-  for (const at of ALL) await restore(at);
-  const directory = '--data-dir=/restored';
-  await stop(ALL);
-  await restart([1, 2], [directory]);
-  expect(await restart([3], [directory, GATE])).toContain(PASSED);
-  await ctl(1, 'put d 1', 'put d 2');
-  expect(await restart([3], [directory, '--feature-gates=InitialCorruptCheck=false'])).not.toContain('corruption');
-  const resumed: Program = (process) => etcd({ ...process, checkpoint: { ...process.checkpoint, isResumed: true } });
-  const resumedLog = await restart([3], [directory, GATE], resumed);
-  expect(resumedLog).toContain('ready to serve');
-  expect(resumedLog).not.toContain('corruption');
-  const log = await restart([3], [directory, flag]);
-  expect(log).toContain('found data inconsistency with peers');
-  expect(log).not.toContain('ready to serve');
-  expect(await cluster.settle(cluster.children.get(3)!.exit)).toMatchObject({ code: 1 });
-});
+] as const)(
+  'a member that was restored from an older backup than its peers exits at its next restart, in %s with %s',
+  async (version, flag) => {
+    const { cluster, ctl, stop, restart, restore } = await threeMembers(version);
+    await ctl(3, 'snapshot save /s.db', 'put late 1');
+    for (const at of [1, 2]) await ctl(at, 'get late', 'snapshot save /s.db');
+    for (const at of ALL) await restore(at);
+    const directory = '--data-dir=/restored';
+    await stop(ALL);
+    await restart([1, 2], [directory]);
+    expect(await restart([3], [directory, GATE])).toContain(PASSED);
+    await ctl(1, 'put d 1', 'put d 2');
+    expect(await restart([3], [directory, '--feature-gates=InitialCorruptCheck=false'])).not.toContain('corruption');
+    const resumed: Program = (process) => etcd({ ...process, checkpoint: { ...process.checkpoint, isResumed: true } });
+    const resumedLog = await restart([3], [directory, GATE], resumed);
+    expect(resumedLog).toContain('ready to serve');
+    expect(resumedLog).not.toContain('corruption');
+    const log = await restart([3], [directory, flag]);
+    expect(log).toContain('found data inconsistency with peers');
+    expect(log).not.toContain('ready to serve');
+    expect(await cluster.settle(cluster.children.get(3)!.exit)).toMatchObject({ code: 1 });
+  },
+);
 
 test('a member that missed writes or a compaction passes', async () => {
   const { ctl, stop, restart } = await threeMembers();

@@ -71,7 +71,10 @@ describe('kubeadm', () => {
   it("gives up after v1beta3's discovery.timeout", async () => {
     const older = await controlPlane('1.36');
     const token = '{ apiServerEndpoint: "10.0.0.11:6443", token: abcdef.0123456789abcdef, unsafeSkipCAVerification: true }';
-    older.machine.files.write('/config.yaml', document(`JoinConfiguration\ndiscovery: { timeout: 4s, bootstrapToken: ${token} }`, 'v1beta3'));
+    older.machine.files.write(
+      '/config.yaml',
+      document(`JoinConfiguration\ndiscovery: { timeout: 4s, bootstrapToken: ${token} }`, 'v1beta3'),
+    );
     expect((await older.run('join --ignore-preflight-errors=all --config /config.yaml')).text).toContain('error execution phase preflight');
   });
 

@@ -33,7 +33,9 @@ describe('kubeadm, phase by phase', () => {
   it('changes nothing in a dry run of an upgrade', async () => {
     const state = async (): Promise<string[]> => [await filesOf(THIRD), await proxyImage(), await versionInConfig()];
     const before = await state();
-    expect(await on(THIRD, `kubeadm upgrade apply ${NEWEST_PATCH} -f --dry-run=1`)).toContain(`+    image: registry.k8s.io/kube-apiserver:${NEWEST_PATCH}`);
+    expect(await on(THIRD, `kubeadm upgrade apply ${NEWEST_PATCH} -f --dry-run=1`)).toContain(
+      `+    image: registry.k8s.io/kube-apiserver:${NEWEST_PATCH}`,
+    );
     expect(await on(THIRD, 'kubeadm upgrade node --dry-run')).toContain('[dryrun] Would upgrade the static Pods');
     expect(await state()).toEqual(before);
   });

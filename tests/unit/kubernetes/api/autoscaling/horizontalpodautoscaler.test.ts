@@ -49,10 +49,7 @@ describe('autoscalers', () => {
       { minReplicas: 0 },
       ['spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas'],
     ],
-    [
-      { minReplicas: -1 },
-      ['spec.minReplicas: Invalid value: -1: must be greater than or equal to 0'],
-    ],
+    [{ minReplicas: -1 }, ['spec.minReplicas: Invalid value: -1: must be greater than or equal to 0']],
     [
       { metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization' } } }] },
       ['spec.metrics[0].resource.target.averageUtilization: Required value: must set either a target raw value or a target utilization'],
