@@ -50,7 +50,10 @@ describe('a new object', () => {
       'non-standard IP address "192.0.2.010" will be considered invalid in a future Kubernetes release: use "192.0.2.10"',
     ],
   ])('is accepted with a warning: %s %j', (kind, body, warning) => {
-    expect(write(kind, body)).toMatchObject({ errors: [], warnings: [expect.stringContaining(warning)] });
+    expect(write(kind, body)).toMatchObject({
+      errors: [],
+      warnings: [expect.stringContaining(warning), expect.stringContaining('spec.externalIPs is deprecated')],
+    });
   });
 });
 
