@@ -174,7 +174,7 @@ describe('storage', () => {
       for (const word of ['16Ki', 'ExternalExpanding', 'Resizing', 'FileSystemResizeRequired', 'FileSystemResizeSuccessful'])
         expect(described).toContain(word);
       expect(await out('kubectl get pv --no-headers')).toMatch(/ 16Ki +RWX +Delete +Bound +default\/data /);
-      expect(described).not.toContain('Conditions');
+      expect(await out('kubectl get pvc data -o jsonpath={.status.conditions[*].type}')).toBe('Unused');
     });
 
     await step('fails mounts and then reads while the server is away, and hands in what was written', async () => {

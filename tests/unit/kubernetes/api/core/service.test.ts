@@ -1,6 +1,9 @@
 // @covers src/kubernetes/api/address-rules.ts
 // @covers src/kubernetes/apimachinery/addresses.ts
 import { describe, expect, it, test } from 'vitest';
+import { kindOf, warningsFor } from '#api';
+import { releaseNamed } from '#releases';
+import { defaulted, errorsOf } from '../errors-of.ts';
 import { stepsOf } from '../kind-steps.ts';
 import { write } from '../submit.ts';
 
@@ -43,17 +46,12 @@ describe('a new object', () => {
     expect(write(kind, body)).toMatchObject({ errors: [], object });
   });
 
-  it.each<[string, object, string]>([
-    [
-      'Service',
-      { spec: { ports, externalIPs: ['192.0.2.010'] } },
-      'non-standard IP address "192.0.2.010" will be considered invalid in a future Kubernetes release: use "192.0.2.10"',
-    ],
-  ])('is accepted with a warning: %s %j', (kind, body, warning) => {
-    expect(write(kind, body)).toMatchObject({
-      errors: [],
-      warnings: [expect.stringContaining(warning), expect.stringContaining('spec.externalIPs is deprecated')],
-    });
+  it('is accepted with a warning about a non-standard IP address before 1.36', () => {
+    const body = { metadata: { name: 'x', namespace: 'default' }, spec: { ports, externalIPs: ['192.0.2.010'] } };
+    expect(errorsOf('v1', 'Service', body, undefined, '1.35')).toEqual([]);
+    expect(warningsFor(kindOf('v1', 'Service')!, defaulted('v1', 'Service', body), releaseNamed('1.35'))).toEqual([
+      'spec.externalIPs[0]: non-standard IP address "192.0.2.010" will be considered invalid in a future Kubernetes release: use "192.0.2.10"',
+    ]);
   });
 });
 
