@@ -178,11 +178,9 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
   },
   etcdctl: {
     general: {
-      bool: `auto-compact auto-defrag cluster count-only detail from-key help,h ignore-lease ignore-value
-    interactive,i keys keys-only learner listen,l no-password once physical prefix prev-kv
-    print-value-only progress-notify range`,
+      bool: `debug help,h hex insecure-discovery insecure-skip-tls-verify insecure-transport`,
+      string: `discovery-srv,d write-out,w`,
     },
-    after: { check: { string: `prefix` } },
   },
   etcdutl: { general: { bool: `help,h mark-compacted skip-hash-check`, string: `write-out,w` } },
   grep: {
@@ -230,7 +228,7 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
   },
   kubeadm: {
     general: {
-      bool: `allow-experimental-api allow-experimental-upgrades allow-missing-template-keys
+      bool: `allow-deprecated-api allow-experimental-api allow-experimental-upgrades allow-missing-template-keys
     allow-release-candidate-upgrades certificate-renewal cleanup-tmp-dir control-plane
     discovery-token-unsafe-skip-ca-verification dry-run etcd-upgrade force,f help,h print-config
     print-join-command print-manifest show-managed-fields skip-certificate-key-print skip-token-print
