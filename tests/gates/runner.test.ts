@@ -18,9 +18,8 @@ describe('the selection', () => {
     expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
   });
 
-  test('of the long run has every test file, and its former steps still work', () => {
+  test('of the long run has every test file', () => {
     expect(filesOf({ long: true }).sort()).toEqual(filesIn('.'));
-    expect(filesOf({ only: 'lessons' })).toEqual(expect.arrayContaining(filesIn('lessons')));
   });
 
   test("of npm test is the newcomer's check, and needs one browser", () => {

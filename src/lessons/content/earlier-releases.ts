@@ -63,11 +63,15 @@ export const startingRelease = (id: string, linked: string | undefined): string 
 /** Returns a file's text replacements for a Kubernetes release, or undefined if it needs none. */
 export const replacementsFor = (id: string, release = ''): Replacements | undefined => REPLACEMENTS[id]?.[release];
 
-/** Replaces in one pass and prefers the longest match, because one version's replacement can be another's original. */
+/** Replaces the longest originals first, and never within a replacement, because one version's replacement can be another's original. */
 export function textForRelease(text: string, id: string, release: string | undefined): string {
   const replacements = replacementsFor(id, release);
   if (!replacements) return text;
   const originals = Object.keys(replacements).sort((one, other) => other.length - one.length);
-  const pattern = new RegExp(originals.join('|').replace(/[.{[\]]/g, '\\$&'), 'g');
-  return text.replace(pattern, (original) => replacements[original]!);
+  const replace = (part: string, [original, ...shorter]: readonly string[]): string => {
+    if (original === undefined) return part;
+    const between = part.split(original).map((rest) => replace(rest, shorter));
+    return between.join(replacements[original]);
+  };
+  return replace(text, originals);
 }

@@ -169,7 +169,7 @@ describe('its log', () => {
       ['--profiling', '"conntrack.min" in /config has no effect in this lab'],
     ],
   ])('with %j and %j adds %j', async (argv, configuration, lines) => {
-    const { end } = await runProxy([...CONFIG, ...argv], { configuration });
+    const { end } = await runProxy([...CONFIG, ...argv], { configuration: `mode: iptables\n${configuration}` });
     expect(await end()).toEqual({
       code: 0,
       log: [SERVER, 'Using iptables Proxier', ...lines.map((line) => expect.stringContaining(line))],

@@ -166,7 +166,7 @@ describe('a kubelet with an API server', () => {
       containerStatuses: [{ ready: false, started: false, state: { terminated: { exitCode: 0, reason: 'Completed' } } }],
     });
     expect(conditions(api, 'box')).toEqual({
-      PodReadyToStartContainers: 'False',
+      PodReadyToStartContainers: 'False PodSandboxNotReady',
       Initialized: 'True PodCompleted',
       Ready: 'False PodCompleted',
       ContainersReady: 'False PodCompleted',

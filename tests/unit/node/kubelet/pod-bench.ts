@@ -107,6 +107,7 @@ function createTelemetry() {
   const spans: string[] = [];
   const tracked = new Set<() => { name: string; state: string }>();
   const telemetry = {
+    onInspect: () => undefined,
     log: (level: string, message: string) => void logs.push(`${level}: ${message}`),
     report: (event: object) => void reports.push(event),
     span: (name: string) => ({ end: () => void spans.push(name) }),
