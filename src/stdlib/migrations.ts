@@ -14,6 +14,6 @@ export interface Migration<Data, Context = void> {
 /** Returns the format that a store writes, which is that of its last migration. */
 export const formatOf = (migrations: readonly { readonly format: number }[]): number => migrations.at(-1)!.format;
 
-/** Runs the migrations in order. */
+/** Runs the migrations in order. In an asynchronous list, the data is a promise, and each step waits for the one that it's given. */
 export const migrate = <Data, Context = void>(migrations: readonly Migration<Data, Context>[], data: Data, context?: Context): Data =>
   migrations.reduce((result, { convert }) => (convert ? convert(result, context as Context) : result), data);

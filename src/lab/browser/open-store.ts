@@ -18,16 +18,15 @@ export interface ClusterStore extends LabStore {
 
 /** Opens a cluster's store in IndexedDB. Rejects if storage is denied or, before writing anything, if the cluster has a newer format. */
 export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<ClusterStore> {
-  const { DATA_CENTRE, databaseName, openIndexedDbDisk, peekVersion, renameOldDisk } = await import('#host/browser');
+  const { DATA_CENTRE, databaseName, migrateDatabases, openIndexedDbDisk, peekVersion } = await import('#host/browser');
   const { requireKnownFormat, STORED_FORMAT } = await import('#lab');
   const version = await peekVersion(databaseName(cluster, DATA_CENTRE));
   requireKnownFormat(version);
   const found = version > 0 ? await peekState(cluster) : undefined;
   if (found) requireKnownFormat(found.format);
   const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onLost, STORED_FORMAT)).records('lab');
-  // Migrate the disk names of format 1. The stored format changes only with the next save, so an interrupted migration runs again. Older
-  // builds can't open the cluster in the meantime, because the database's version has already been raised.
-  if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
+  // Older builds can't open the cluster during a migration, because the database's version has already been raised.
+  if (found) await migrateDatabases(cluster, found);
   // Remember whether the database is new. `load` then skips the read, which would have to wait while the page renders the map.
   let isEmpty = version === 0;
   return {

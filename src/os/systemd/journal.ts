@@ -87,18 +87,6 @@ export class UnitLog {
   }
 }
 
-/**
- * Works out the unit and PID of a log line that an earlier release stored. Such a line has its unit only in its text, and the PID only
- * appears in the unit's start message. `pids` collects those PIDs by unit.
- */
-function legacySourceOf({ component, message, attributes = {} }: Log, pids: Map<string, number>): { unit: string; pid: number } {
-  const [, name = String(attributes['unit']), suffix] =
-    component === SYSTEMD ? (/^([\w-]+)(\.service)?: /.exec(message) ?? []) : ['', component];
-  const isAnnouncement = component === SYSTEMD && attributes['pid'] !== undefined;
-  if (isAnnouncement) pids.set(name, Number(attributes['pid']));
-  return { unit: name, pid: suffix || isAnnouncement ? 1 : (pids.get(name) ?? 1) };
-}
-
 function entryOf(log: Log, wallMs: number, unit: string, pid: number, sources: JournalSources): JournalEntry {
   const { component, message, level } = log;
   const printed = { unit, wallMs, pid, priority: PRIORITIES.info };
@@ -112,10 +100,10 @@ function entryOf(log: Log, wallMs: number, unit: string, pid: number, sources: J
 export function journalOf({ recorder, facts }: Machine, sources: JournalSources): Journal {
   // Entries keep their identity between reads, so that `journalctl -f` can find the last one that it printed.
   const entries = new WeakMap<Log, JournalEntry>();
-  const pids = new Map<string, number>();
   const read = (log: Log): JournalEntry => {
-    const { unit, pid } = log.pid === undefined ? legacySourceOf(log, pids) : log;
-    if (!entries.has(log)) entries.set(log, entryOf(log, facts.bootedWallMs + log.atMs, unit!, pid!, sources));
+    // A line from outside any unit, such as the kernel's, has neither a unit nor a PID.
+    const { unit = log.component, pid = 1 } = log;
+    if (!entries.has(log)) entries.set(log, entryOf(log, facts.bootedWallMs + log.atMs, unit, pid, sources));
     return entries.get(log)!;
   };
   return {

@@ -4,10 +4,10 @@
  */
 export * from './browser-machine.ts';
 export * from './data-centre.ts';
+export { migrateDatabases } from './database-migrations.ts';
 export { DATA_CENTRE, databaseName, openIndexedDbDisk } from './indexeddb-disk.ts';
 export { createMemoryDisks } from './memory-disks.ts';
 export { peekRecord, peekVersion } from './peek-record.ts';
-export { renameOldDisk } from './rename-disk.ts';
 export { allowRelayedProxies, openPort, type PortEnd } from './relayed-port.ts';
 export { referenceWork } from './reference-work.ts';
 export { createSharedClock, type SharedClock } from './shared-clock.ts';

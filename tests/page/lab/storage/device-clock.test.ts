@@ -1,4 +1,5 @@
 /** Clusters of earlier versions open on a device whose clock is years ahead, and again once it is corrected. */
+// @covers src/os/host/browser/database-migrations.ts
 // @covers src/os/host/browser/rename-disk.ts
 // @covers src/ui/app/shell/boot-remedies.svelte
 // @covers src/ui/features/cluster/faults/fault-menu.svelte

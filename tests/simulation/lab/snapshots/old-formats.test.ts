@@ -50,6 +50,8 @@ it.each(KINDS)('resumes a %s of format 6', async (kind) => {
   expect(await settle(lab.machines.inspect('worker-1', 'units'))).toEqual([]);
   expect(await sh('ssh load-balancer systemctl show -P NRestarts load-balancer ssh')).toBe('0\n0\n');
   expect(await sh('ssh worker-1 "cat /proc/sys/net/ipv4/ip_nonlocal_bind; id -u daemon"')).toBe('0\n1\n');
+  expect(await sh('ssh worker-1 journalctl -u ssh')).toMatch(/ systemd\[1\]: Started ssh\.service.*\n.* ssh\[5\]: Server listening/);
+  expect(await sh('ssh worker-1 journalctl -u kubelet')).toMatch(/ kubelet\[3\]: .* Successfully registered node/);
   expect(await sh('kubectl get node worker-1')).toMatch(/ Ready .* v1\.35\./);
   await sh('kubectl create configmap later');
   expect(await sh('ssh control-plane crictl ps -a | grep -c etcd')).toBe('1\n');

@@ -1,5 +1,6 @@
 /** NetworkPolicies as courses practise them: who reaches whom, typed at the workstation of one shared cluster. */
 // @covers src/tools/provisioning/node-network-access.ts
+// @covers src/tools/provisioning/object-migrations.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
