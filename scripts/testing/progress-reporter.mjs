@@ -5,8 +5,19 @@ import { shortPath } from './results.mjs';
 /** @import { TestCase, TestModule } from 'vitest/node' */
 /** @typedef {{ file: string, activity?: string }} Progress A file without an activity has ended. */
 
+/**
+ * The files that have ended. On a busy computer, a test's result can arrive after that, and must not give its file a new deadline.
+ *
+ * @type {Set<string>}
+ */
+const ended = new Set();
+
 /** @type {(module: TestModule, activity?: string) => void} */
-const report = ({ moduleId }, activity) => void process.send?.({ file: shortPath(moduleId), activity });
+const report = ({ moduleId }, activity) => {
+  if (ended.has(moduleId)) return;
+  if (!activity) ended.add(moduleId);
+  process.send?.({ file: shortPath(moduleId), activity });
+};
 
 export default class ProgressReporter {
   /** @param {TestModule} module */

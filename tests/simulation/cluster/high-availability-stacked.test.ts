@@ -102,7 +102,12 @@ describe('three stacked control plane nodes and three workers', () => {
       await student.lab.machines.freeze(before, 'kube-controller-manager');
       await student.sh('kubectl scale deployment site --replicas=5');
       await student.eventually('a standby acts', 40_000, async () => (await holderOf(student, 'kube-controller-manager')) !== before);
-      await student.eventually('five pods', 20_000, async () => (await student.list('/api/v1/namespaces/default/pods')).length === 5);
+      // The thawed one may still create pods. They're deleted in preference to the successor's only if those are ready.
+      await student.eventually(
+        'five pods are ready',
+        60_000,
+        async () => (await student.list('/api/v1/namespaces/default/pods')).filter(isRunningAndReady).length === 5,
+      );
       const pods = (await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort();
       await student.lab.machines.thaw(before, 'kube-controller-manager');
       await student.eventually('the thawed one is gone', 15_000, () => !pidsOf(machine, 'kube-controller-manager').includes(pid!));
