@@ -14,7 +14,7 @@ describe('a new pod', () => {
     [pod({ securityContext: { fsGroupChangePolicy: 'onrootmismatch' } }), ['securityContext.fsGroupChangePolicy']],
     [pod({ os: {} }), ['os.name']],
     [pod({ os: { name: 'windows' }, securityContext: { fsGroup: 1 } }), ['securityContext.fsGroup']],
-    [pod({ hostAliases: [{ ip: '192.0.2.010', hostnames: ['a:80'] }] }), ['hostAliases[0].ip', 'hostAliases[0].hostnames[0]']],
+    [pod({ hostAliases: [{ ip: '192.0.2.010', hostnames: ['a:80'] }] }), ['hostAliases[0].hostnames[0]', 'hostAliases[0].ip']],
     [pod({ dnsConfig: { searches: ['_a.example.com.', 'a:80'], options: [{}] } }), ['dnsConfig.searches[1]', 'dnsConfig.options[0]']],
     [pod({ topologySpreadConstraints: [{ ...spread, minDomains: 2 }] }), ['topologySpreadConstraints[0].minDomains']],
     [pod({ topologySpreadConstraints: [{ ...spread, matchLabelKeys: ['app'] }] }), ['topologySpreadConstraints[0].matchLabelKeys']],
