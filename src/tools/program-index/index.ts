@@ -178,9 +178,13 @@ export const FLAGS_BY_PROGRAM: Readonly<Record<string, ProgramFlags>> = {
   },
   etcdctl: {
     general: {
-      bool: `debug help,h hex insecure-discovery insecure-skip-tls-verify insecure-transport`,
+      bool: `auto-compact auto-defrag cluster count-only debug detail from-key help,h hex ignore-lease
+    ignore-value insecure-discovery insecure-skip-tls-verify insecure-transport interactive,i keys
+    keys-only learner listen,l no-password once physical prefix prev-kv print-value-only progress-notify
+    range stream`,
       string: `discovery-srv,d write-out,w`,
     },
+    after: { check: { string: `prefix` } },
   },
   etcdutl: { general: { bool: `help,h mark-compacted skip-hash-check`, string: `write-out,w` } },
   grep: {

@@ -95,24 +95,19 @@ describe('three stacked control plane nodes and three workers', () => {
       );
     });
 
-    await step('has a frozen controller manager exit after it thaws, and keeps the pods of its successor', async () => {
+    await step('has a frozen controller manager exit after it thaws, and ends with five pods', async () => {
       const before = await holderOf(student, 'kube-controller-manager');
       const machine = student.simulation.machine(before)!;
       const [pid] = pidsOf(machine, 'kube-controller-manager');
       await student.lab.machines.freeze(before, 'kube-controller-manager');
       await student.sh('kubectl scale deployment site --replicas=5');
       await student.eventually('a standby acts', 40_000, async () => (await holderOf(student, 'kube-controller-manager')) !== before);
-      // The thawed one may still create pods. They're deleted in preference to the successor's only if those are ready.
-      await student.eventually(
-        'five pods are ready',
-        60_000,
-        async () => (await student.list('/api/v1/namespaces/default/pods')).filter(isRunningAndReady).length === 5,
-      );
-      const pods = (await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort();
+      await student.eventually('five pods', 20_000, async () => (await student.list('/api/v1/namespaces/default/pods')).length === 5);
       await student.lab.machines.thaw(before, 'kube-controller-manager');
       await student.eventually('the thawed one is gone', 15_000, () => !pidsOf(machine, 'kube-controller-manager').includes(pid!));
       await student.simulation.run(30_000);
-      expect((await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort()).toEqual(pods);
+      // Until it exits, the thawed one creates pods too, and both delete the surplus. So the five may not be the same ones.
+      expect((await student.list('/api/v1/namespaces/default/pods')).map(isRunningAndReady)).toEqual(Array(5).fill(true));
       expect(await holderOf(student, 'kube-controller-manager')).not.toBe(before);
     });
   });

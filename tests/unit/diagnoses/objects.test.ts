@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { kindByGroupKind, tableOf, usageOf, type ContainerStatus, type PodStatus } from '#api';
 import { milliValue, quantityValue } from '#apimachinery';
+import { CURRENT, releaseNamed } from '#releases';
 import { readyText, restartsOf } from '#rules';
 import { podRequests } from '../../../src/control-plane/scheduler/node-info.ts';
 import { requestedBy } from '../../../src/diagnoses/failures/node-fit.ts';
@@ -12,18 +13,18 @@ import { podOf } from '../ui/features/cluster/fixtures.ts';
 describe('the page and the cluster agree on', () => {
   const RUNS = { seed: 20261230, numRuns: 500 };
 
-  test("a pod's READY, STATUS and RESTARTS", () => {
-    fc.assert(
+  test("a pod's READY, STATUS and RESTARTS", async () => {
+    await fc.assert(
       fc.property(generatedPod, (pod) => {
-        const [row] = tableOf(kindByGroupKind('', 'Pod')!, [pod], {}, 0).rows;
+        const [row] = tableOf(kindByGroupKind('', 'Pod')!, [pod], {}, 0, 'None', releaseNamed(CURRENT)).rows;
         expect([readyText(pod), podStatusLabel(pod), String(restartsOf(pod).count)]).toEqual(row!.cells.slice(1, 4));
       }),
       RUNS,
     );
   });
 
-  test("a pod's requests", () => {
-    fc.assert(
+  test("a pod's requests", async () => {
+    await fc.assert(
       fc.property(generatedPod, (pod) => {
         const shown = [requestedBy([pod], 'cpu'), requestedBy([pod], 'memory')];
         const charged = usageOf('', 'pods', pod);

@@ -32,12 +32,12 @@ test('base64url with an impossible length is refused without an exception', () =
   expect([decodeBase64Url('YWJjZ'), decodeBase64Url('a b')]).toEqual([undefined, undefined]);
 });
 
-test('any bytes survive both encodings, also more than fit into the arguments of a call', () => {
+test('any bytes survive both encodings, also more than fit into the arguments of a call', async () => {
   const roundTrip = (bytes: Uint8Array) => {
     expect(encodeBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
     expect(Buffer.compare(decodeBase64(encodeBase64(bytes)), bytes)).toBe(0);
     expect(Buffer.compare(decodeBase64Url(encodeBase64Url(bytes))!, bytes)).toBe(0);
   };
-  fc.assert(fc.property(fc.uint8Array(), roundTrip), { seed: 1 });
+  await fc.assert(fc.property(fc.uint8Array(), roundTrip), { seed: 1 });
   roundTrip(Uint8Array.from({ length: 500_000 }, (_, at) => at));
 });

@@ -83,8 +83,8 @@ describe('for any input', () => {
   const pieces = ['0', '1', '99', '9'.repeat(400), '.', '-', '+', ' ', 'h', 'm', 's', 'ms', 'µs', 'd', 'e', '__proto__', 'toString'];
   const texts = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom(...pieces), maxLength: 8 }));
 
-  test('a reader returns a finite number or refuses the text in its own way', () => {
-    fc.assert(
+  test('a reader returns a finite number or refuses the text in its own way', async () => {
+    await fc.assert(
       fc.property(texts, (text) => {
         if (tryParseDuration(text) === undefined) expect(() => parseDuration(text)).toThrow(DurationError);
         else expect(Number.isFinite(parseDuration(text))).toBe(true);
@@ -94,8 +94,8 @@ describe('for any input', () => {
     );
   });
 
-  test('a formatted duration is read back as the same duration', () => {
-    fc.assert(
+  test('a formatted duration is read back as the same duration', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (ms) => {
         expect(parseDuration(formatDuration(ms))).toBeCloseTo(ms, 3);
       }),

@@ -139,10 +139,10 @@ describe('any command line', () => {
     return 'read';
   }
 
-  it('is read, or refused with a FlagError', () => {
+  it('is read, or refused with a FlagError', async () => {
     const seen = new Set<string>();
     const property = fc.property(fc.array(word, { maxLength: 4 }), options, (words, given) => void seen.add(outcome(words, given)));
-    fc.assert(property, { seed: 25, numRuns: 5000 });
+    await fc.assert(property, { seed: 25, numRuns: 5000 });
     expect([...seen].sort()).toEqual(['read', 'refused']);
   });
 

@@ -39,7 +39,7 @@ describe('a glob', () => {
     expect(() => compileGlob(`${'@('.repeat(5_000)}a${')'.repeat(5_000)}`, 'shell')).toThrow(PatternError);
   });
 
-  test('of any text gives the same answer in each direction', () => {
+  test('of any text gives the same answer in each direction', async () => {
     const pieces = fc.constantFrom(...'ab*?[]!-\\|()😀', '@(', '*(', '+(', '!(', '?(', '[:alpha:]');
     const anyText = fc.string({ unit: fc.constantFrom(...'ab[😀'), maxLength: 6 });
     const property = fc.property(fc.string({ unit: pieces, maxLength: 8 }), anyText, (source, text) => {
@@ -48,6 +48,6 @@ describe('a glob', () => {
       const answers = [glob.prefixLengths(text).at(-1), glob.suffixLengths(text).at(-1), first?.[0] === 0 ? first[1] : -1];
       expect(answers.map((length) => length === text.length)).toEqual(answers.map(() => glob.matches(text)));
     });
-    fc.assert(property, { seed: 25, numRuns: 2_000 });
+    await fc.assert(property, { seed: 25, numRuns: 2_000 });
   });
 });

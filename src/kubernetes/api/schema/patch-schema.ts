@@ -9,7 +9,7 @@ coordination.k8s.io discovery.k8s.io events.k8s.io flowcontrol.apiserver.k8s.io 
 resource.k8s.io scheduling.k8s.io storage.k8s.io`;
 
 /** The kinds that have a schema but that the API server doesn't store. */
-const NOT_STORED = /^(Binding|Eviction|Scale|MutatingAdmissionPolicy.*|.*List)$/;
+const NOT_STORED = /^(Binding|Eviction|Scale|.*List)$/;
 
 /** Returns the structure of a built-in kind, or undefined for any other kind. */
 export function patchSchemaOf({ apiVersion, kind }: { readonly apiVersion: string; readonly kind: string }): FieldSchema | undefined {

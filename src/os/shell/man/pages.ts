@@ -84,7 +84,7 @@ async function helpOf(process: Process, programs: Programs, name: string, words:
 /** The subcommands that a help text lists, with their summaries. Some tools list whole paths, such as `node add`. */
 export function subcommandsIn(help: string, path: readonly string[]): Map<string, string> {
   const found = new Map<string, string>();
-  for (const [list] of help.matchAll(/^(?=\S).*\bcommands\b.*:\n(?:[ \t].*\n)+/gim)) {
+  for (const [list] of help.matchAll(/^(?=\S).*\bcommands\b(?:.*:)?\n(?:[ \t].*\n)+/gim)) {
     for (const [, names, about] of list.matchAll(/^[ \t]+([a-z][\w.-]*(?: [a-z][\w-]*)*)(.*)/gm)) {
       const words = names!.split(' ');
       const [word, ...deeper] =

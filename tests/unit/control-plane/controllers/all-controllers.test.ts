@@ -15,6 +15,9 @@ const ROLES_WITHOUT_CONTROLLER = [
   'service-controller',
   'service-cidrs-controller',
   'legacy-service-account-token-cleaner',
+  'kube-apiserver-serving-clustertrustbundle-publisher',
+  'podcertificaterequestcleaner',
+  'storage-version-migrator-controller',
 ];
 
 // The empty account stands for kube-controller-manager's own credentials.

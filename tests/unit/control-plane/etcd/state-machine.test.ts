@@ -32,8 +32,8 @@ const request: fc.Arbitrary<LogRequest> = fc.oneof(
 );
 
 describe('applying', () => {
-  it('is deterministic: equal commands give equal outcomes and texts, through a snapshot too', () => {
-    fc.assert(
+  it('is deterministic: equal commands give equal outcomes and texts, through a snapshot too', async () => {
+    await fc.assert(
       fc.property(fc.array(request, { maxLength: 60 }), fc.nat(60), (requests, cutAt) => {
         const one = new StateMachine();
         let other = new StateMachine();

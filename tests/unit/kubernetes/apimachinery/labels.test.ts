@@ -55,9 +55,9 @@ describe('label selectors', () => {
     );
   });
 
-  test('what is printed reads back as the same selector', () => {
+  test('what is printed reads back as the same selector', async () => {
     const word = fc.stringMatching(/^[a-z][a-z0-9]{0,8}$/).filter((text) => text !== 'in' && text !== 'notin');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(word, word, { maxKeys: 5 }), (labels) => {
         const selector = selectorFromMap(labels);
         expect(parseSelector(selector.toString()).toString()).toBe(selector.toString());

@@ -56,11 +56,11 @@ describe('quantities', () => {
     expect(quantityValue('1Ki')).toBe(1024);
     expect(quantityValue('100m')).toBe(1);
   });
-  test('a written quantity reads back as the same value, and sums can be undone', () => {
+  test('a written quantity reads back as the same value, and sums can be undone', async () => {
     const quantity = fc
       .bigInt({ min: -(10n ** 15n), max: 10n ** 15n })
       .chain((millis) => fc.constantFrom(quantityFromMillis(millis), quantityFromUnits(millis / 1000n, 'BinarySI')));
-    fc.assert(
+    await fc.assert(
       fc.property(quantity, quantity, (a, b) => {
         expect(compareQuantity(parseQuantity(formatQuantity(a)), a)).toBe(0);
         expect(formatQuantity(parseQuantity(formatQuantity(a)))).toBe(formatQuantity(a));

@@ -8,6 +8,7 @@ const ofFlags = (...argv: string[]) => configurationOfFlags(parseFlags(argv, dec
 const DEFAULTS = {
   kubeconfig: '',
   mode: 'iptables',
+  isModeDefaulted: true,
   scheduler: 'rr',
   clusterCidr: '',
   masqueradeAll: false,
@@ -36,10 +37,10 @@ it.each([
   ],
   [
     'mode: ipvs\nipvs: { scheduler: sh, syncPeriod: 9s }\niptables: { masqueradeAll: true }',
-    { mode: 'ipvs', scheduler: 'sh', syncPeriodMs: 9_000, masqueradeAll: true },
+    { mode: 'ipvs', isModeDefaulted: false, scheduler: 'sh', syncPeriodMs: 9_000, masqueradeAll: true },
   ],
   ['clientConnection: { qps: 2 }', { rateLimit: { qps: 2, burst: 10 } }],
-  ['mode: nftables\niptables: { syncPeriod: 5s, masqueradeAll: true }', { mode: 'nftables' }],
+  ['mode: nftables\niptables: { syncPeriod: 5s, masqueradeAll: true }', { mode: 'nftables', isModeDefaulted: false }],
   ['conntrack: { min: 5 }\nnodePortAddresses: [primary]', { ignored: ['conntrack.min', 'nodePortAddresses'] }],
 ])('reads %j', (text, expected) => expect(parse(text)).toEqual({ ...DEFAULTS, ...expected }));
 

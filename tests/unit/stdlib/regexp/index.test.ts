@@ -135,7 +135,7 @@ describe('for any pattern', () => {
 
   test.each<Dialect>(['go', 'basic', 'extended', 'fixed', 'awk', 'emacs', 'pcre', 'oniguruma'])(
     '%s throws nothing but PatternError, and its matches are in order',
-    (dialect) => {
+    async (dialect) => {
       const options = fc.record(
         { ignoreCase: fc.boolean(), program: fc.constantFrom('grep', 'sed'), anchor: fc.constantFrom('word', 'whole') },
         { requiredKeys: [] },
@@ -148,7 +148,7 @@ describe('for any pattern', () => {
           expect(pattern.test(text)).toBe(pattern.find(text) !== undefined);
         });
       });
-      fc.assert(property, { seed: 25, numRuns: isSampled ? 200 : 600 });
+      await fc.assert(property, { seed: 25, numRuns: isSampled ? 200 : 600 });
     },
   );
 
@@ -169,13 +169,13 @@ describe('for any pattern', () => {
     expression: fc.array(tie('item'), { minLength: 1, maxLength: 4 }).map((items) => items.join('')),
   }));
 
-  test.each([false, true])('the backtracking matcher agrees with RE2 (longest: %s)', (longest) => {
+  test.each([false, true])('the backtracking matcher agrees with RE2 (longest: %s)', async (longest) => {
     const offsetsOf = (source: string, text: string, ignoreCase: boolean): unknown =>
       Array.from(compilePattern(source, { dialect: 'pcre', longest, ignoreCase }).findAll(text), ({ offsets }) => [...offsets]);
     const property = fc.property(expression, anyText, fc.boolean(), (source, text, ignoreCase) => {
       // An empty look-ahead changes nothing but the engine.
       expect(offsetsOf(`(?=)${source}`, text, ignoreCase)).toEqual(offsetsOf(source, text, ignoreCase));
     });
-    fc.assert(property, { seed: 25, numRuns: isSampled ? 150 : 400 });
+    await fc.assert(property, { seed: 25, numRuns: isSampled ? 150 : 400 });
   });
 });

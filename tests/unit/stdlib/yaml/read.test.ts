@@ -123,8 +123,8 @@ describe('for any input', () => {
   ];
   const oddText = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 14 });
 
-  test('the reader returns a value or throws its own error', () => {
-    fc.assert(
+  test('the reader returns a value or throws its own error', async () => {
+    await fc.assert(
       fc.property(oddText, (text) => {
         try {
           readYamlDocuments(text);
@@ -137,12 +137,12 @@ describe('for any input', () => {
     );
   });
 
-  test('what the writer wrote is read back unchanged', () => {
+  test('what the writer wrote is read back unchanged', async () => {
     const text = fc.oneof(
       oddText,
       fc.string({ unit: fc.constantFrom('word ', ' ', '\n', '\u2028', '08:30', '0o17', '😀'), maxLength: 40 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(text, fc.oneof(text, fc.array(text, { maxLength: 2 })), { maxKeys: 2, noNullPrototype: true }), (value) => {
         expect(readYaml(writeYaml(value))).toEqual(value);
       }),

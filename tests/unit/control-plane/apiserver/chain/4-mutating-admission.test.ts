@@ -1,5 +1,6 @@
 /** Holds admission to what kube-apiserver 1.33.4 did with the same requests, which is recorded in admission-real.json. */
 import { afterEach, beforeAll, expect, it } from 'vitest';
+import { releaseNamed } from '#releases';
 import { patchOf, webhookServer } from '../dynamic-admission/fixtures.ts';
 import { settle, startLabWithAccount, type Lab } from '../lab/server.ts';
 import real from './admission-real.json' with { type: 'json' };
@@ -15,7 +16,7 @@ const observed: Record<string, object> = {};
 
 beforeAll(async () => {
   const { connect } = webhookServer((type, { request }) => ({ ...observer.decide(type, request), ...(type === 'Mutating' && mutation) }));
-  lab = await startLabWithAccount({ connect });
+  lab = await startLabWithAccount({ connect, config: { release: releaseNamed('1.33') } });
   await send(definition, 'admin');
   await lab.clock.advance(6000);
   for (const request of [...objects, ...guards('https://10.0.0.5')]) expect(await send(request, 'admin')).toMatchObject({ status: 201 });

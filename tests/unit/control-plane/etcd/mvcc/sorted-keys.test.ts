@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { SortedKeys } from '../../../../../src/control-plane/etcd/mvcc/sorted-keys.ts';
 
 describe('the sorted keys', () => {
-  it('agree with a sorted array whatever is added and removed', () => {
+  it('agree with a sorted array whatever is added and removed', async () => {
     const key = fc.integer({ min: 0, max: 3000 }).map((at) => `k${at}`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), key), { maxLength: 3000, minLength: 500 }), key, key, (changes, from, end) => {
         const sorted = new SortedKeys();
         const model = new Set<string>();

@@ -39,7 +39,7 @@ describe('the store', () => {
     expect(store.size).toBeLessThan(size / 10);
   });
 
-  it('agrees with a naive model that keeps every state', () => {
+  it('agrees with a naive model that keeps every state', async () => {
     const key = fc.constantFrom('a', 'b', 'c', 'd/1', 'd/2', 'd/3');
     const step = fc.oneof(
       fc.record({ kind: fc.constant('put' as const), key, value: fc.string({ maxLength: 3 }) }),
@@ -47,7 +47,7 @@ describe('the store', () => {
       fc.record({ kind: fc.constant('compact' as const), back: fc.nat(4) }),
       fc.record({ kind: fc.constant('restart' as const) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         let state = new StateMachine();
         /** State of every key at each revision. */

@@ -59,9 +59,12 @@ test.each([
   expect(cells(net, 'NetworkPolicy', { metadata: { name: 'p' }, spec: { podSelector } })).toEqual(['p', text, '<unknown>']);
 });
 
-test('a CIDR with host bits is accepted with a warning', () => {
-  expect(write('NetworkPolicy', { spec: { ingress: [{ from: [{ ipBlock: { cidr: '192.0.2.5/24' } }] }] } })).toMatchObject({
-    errors: [],
+test('a CIDR with host bits gets a warning, and is refused from 1.36', () => {
+  const spec = { ingress: [{ from: [{ ipBlock: { cidr: '192.0.2.5/24' } }] }] };
+  expect(write('NetworkPolicy', { spec })).toMatchObject({
+    errors: [expect.stringContaining('must not have bits set beyond the prefix length')],
     warnings: [expect.stringContaining('is ambiguous in this context (should be "192.0.2.0/24" or "192.0.2.5/32"?)')],
   });
+  const body = { metadata: { name: 'x', namespace: 'default' }, spec };
+  expect(errorsOf('networking.k8s.io/v1', 'NetworkPolicy', body, undefined, '1.35')).toEqual([]);
 });

@@ -12,8 +12,8 @@ describe('merge patches', () => {
     expect(applyMergePatch({ a: 'b', c: { d: 'e', f: 'g' } }, { a: 'z', c: { f: null } })).toEqual({ a: 'z', c: { d: 'e' } });
     expect(applyMergePatch({ a: [1] }, { a: [2], b: { c: null } })).toEqual({ a: [2], b: {} });
   });
-  test('made from two objects turn one into the other', () => {
-    fc.assert(
+  test('made from two objects turn one into the other', async () => {
+    await fc.assert(
       fc.property(jsonObject, jsonObject, (from, to) => {
         expect(deepEqual(applyMergePatch(from, createMergePatch(from, to)), to)).toBe(true);
       }),

@@ -47,12 +47,12 @@ describe('strategic merge patches', () => {
       pod({ name: 'a' }, { name: 'injected' }),
     );
   });
-  test('made from two pods turn one into the other', () => {
+  test('made from two pods turn one into the other', async () => {
     const container = fc.record({ image: fc.constantFrom('x', 'y'), tty: fc.boolean() });
     const containers = fc
       .uniqueArray(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 4 })
       .chain((names) => fc.tuple(...names.map((name) => container.map((rest) => ({ name, ...rest })))));
-    fc.assert(
+    await fc.assert(
       fc.property(containers, containers, (from, to) => {
         const [original, modified] = [pod(...from), pod(...to)];
         const patch = createTwoWayMergePatch(original, modified, podSchema);
