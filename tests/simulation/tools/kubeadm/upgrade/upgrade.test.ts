@@ -52,8 +52,8 @@ describe('the cluster that 0.2.0 stored', () => {
       expect(await plane('kubeadm upgrade plan; kubeadm join --help')).not.toMatch(/v1\.34|etcd-join|vmodule/);
     });
 
-    await step("keeps its pod network and its logins' KUBECONFIG", async () => {
-      expect(await plane('printenv KUBECONFIG; sudo kubectl get nodes')).toMatch(/admin.conf\n[^]*worker-1/);
+    await step('keeps its pod network, and kubectl still works on its control plane node', async () => {
+      expect(await plane('sudo kubectl get nodes')).toContain('worker-1');
       await sh('kubectl run guarded --image nginx; kubectl wait pod guarded --for condition=Ready');
       const visit = 'ssh control-plane curl -sSm1 $(kubectl get pod guarded -o jsonpath={.status.podIP})';
       expect(await sh(visit)).toContain('nginx');

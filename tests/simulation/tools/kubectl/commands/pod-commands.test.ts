@@ -160,8 +160,12 @@ spec:
     const [given] = (await resize({ cpu: '200m' })).containerStatuses;
     expect(given).toMatchObject({ restartCount: 0, resources: { requests: { cpu: '200m', memory: '64Mi' } } });
     expect((await resize({ memory: '96Mi' })).containerStatuses[0].restartCount).toBe(1);
-    expect((await resize({ cpu: '100' })).conditions).toContainEqual(
-      expect.objectContaining({ type: 'PodResizePending', status: 'True', reason: 'Infeasible' }),
+    await expect(resize({ cpu: '100' })).rejects.toThrow("node didn't have enough allocatable resources: cpu");
+    const neighbor = { ...pod, metadata: { name: 'neighbor' }, spec: (await student.read(`${PODS}/grows`))!.spec };
+    await student.sh(hereDocument('neighbor.json', JSON.stringify(neighbor)));
+    await student.sh('kubectl apply -f neighbor.json && kubectl wait --for=condition=Ready pod/neighbor');
+    expect((await resize({ cpu: '4' })).conditions).toContainEqual(
+      expect.objectContaining({ type: 'PodResizePending', status: 'True', reason: 'Deferred' }),
     );
   });
 
