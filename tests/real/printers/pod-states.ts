@@ -1,7 +1,9 @@
 /** Gives pods random statuses on a real API server, and compares its rows for them with the lab's columns. */
 import type { Pod } from '#api';
+import { availableIn, releaseNamed } from '#releases';
 import { podColumns } from '../../../src/kubernetes/api/core/pod-columns.ts';
 import { seededRandom, type Random } from '../../../src/os/host/machine/random.ts';
+import { RECORDED_VERSION } from '../lab-server.ts';
 import { fetchBody, PATCH_TYPES, type Server } from '../server.ts';
 import { pick } from './generate.ts';
 
@@ -61,8 +63,9 @@ export async function podRowsOnReal(real: Server, seed: string, count: number): 
 }
 
 export function podRowDifferences(rows: readonly PodRow[], nowMs: number): string[] {
+  const columns = availableIn(releaseNamed(RECORDED_VERSION), podColumns);
   return rows.flatMap(({ cells, object }) => {
-    const lab = podColumns.map((column, at) => (column.name === 'Age' ? cells[at] : column.value(object, nowMs))).join(' ');
+    const lab = columns.map((column, at) => (column.name === 'Age' ? cells[at] : column.value(object, nowMs))).join(' ');
     return lab === cells.join(' ') ? [] : [`${JSON.stringify(object.status)}\n    real: ${cells.join(' ')}\n    lab:  ${lab}`];
   });
 }

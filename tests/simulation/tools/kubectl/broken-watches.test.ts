@@ -13,7 +13,9 @@ it('a watch ends, a log tells why, and a wait goes on', async () => {
   await simulation.run(1_000);
   await lab.machines.kill('control-plane', 'kube-apiserver');
   expect(await settle(watching)).toMatchObject({ exitCode: 0, stderr: '' });
-  expect(await settle(following)).toMatchObject({ exitCode: 1, stderr: 'error: read: connection reset by peer\n' });
+  // From 1.36, kubectl prints each error before it decides whether to retry.
+  const reset = 'read: connection reset by peer\n';
+  expect(await settle(following)).toMatchObject({ exitCode: 1, stderr: `${reset}error: ${reset}` });
   await student.sh('until kubectl delete configmap awaited; do sleep 1; done');
   expect(await settle(waiting)).toMatchObject({ exitCode: 0, stdout: 'configmap/awaited condition met\n' });
 });
