@@ -121,7 +121,7 @@ export async function replay({ version, wallMs }: Recording, { lines, outputs, r
 
 export async function reportPrinters(recording: Recording, show: number): Promise<Report> {
   const [generated, session] = [await replay(recording, recording.generated), await replay(recording, recording.session)];
-  const pods = podRowDifferences(recording.pods, recording.wallMs);
+  const pods = podRowDifferences(recording.pods, recording.wallMs, recording.version);
   const count = recording.generated.lines.length;
   return {
     isPassed: 1 - generated.length / count >= SHARE_ALIKE_MIN && session.length + pods.length === 0,

@@ -3,7 +3,6 @@ import type { Pod } from '#api';
 import { availableIn, releaseNamed } from '#releases';
 import { podColumns } from '../../../src/kubernetes/api/core/pod-columns.ts';
 import { seededRandom, type Random } from '../../../src/os/host/machine/random.ts';
-import { RECORDED_VERSION } from '../lab-server.ts';
 import { fetchBody, PATCH_TYPES, type Server } from '../server.ts';
 import { pick } from './generate.ts';
 
@@ -62,8 +61,8 @@ export async function podRowsOnReal(real: Server, seed: string, count: number): 
   return (await fetchBody<{ rows: PodRow[] }>(real, { path: `${PODS}?includeObject=Object`, accept })).rows;
 }
 
-export function podRowDifferences(rows: readonly PodRow[], nowMs: number): string[] {
-  const columns = availableIn(releaseNamed(RECORDED_VERSION), podColumns);
+export function podRowDifferences(rows: readonly PodRow[], nowMs: number, version: string): string[] {
+  const columns = availableIn(releaseNamed(version), podColumns);
   return rows.flatMap(({ cells, object }) => {
     const lab = columns.map((column, at) => (column.name === 'Age' ? cells[at] : column.value(object, nowMs))).join(' ');
     return lab === cells.join(' ') ? [] : [`${JSON.stringify(object.status)}\n    real: ${cells.join(' ')}\n    lab:  ${lab}`];

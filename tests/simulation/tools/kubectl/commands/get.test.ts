@@ -14,7 +14,7 @@ it('prints the generated lines as the real kubectl did', async () => {
 });
 
 it("fills a pod's columns as the real API server did", () => {
-  expect(podRowDifferences(recording.pods, recording.wallMs)).toEqual([]);
+  expect(podRowDifferences(recording.pods, recording.wallMs, recording.version)).toEqual([]);
 });
 
 it('generates every flag of get, apart from those that only choose another source', () => {
